@@ -172,7 +172,7 @@ go_test() { TMPDIR=$(fast_temp_dir) GOGC=300 GODEBUG=madvdontneed=0 go test -vet
 # in_waiting_order: sorts packages so that the longest ones and those that wait most start first. Otherwise a stage would end with them on
 # an idle machine.
 in_waiting_order() {
-  local packages early='/(app/program|backend/itsm/integration/module|sync/node|sync/syncer|sync/sim)$'
+  local packages early='/(app/program|backend/itsm/mail/module|sync/node|sync/syncer|sync/sim)$'
   packages=$(cat)
   grep -E "$early" <<<"$packages" && grep -vE "$early" <<<"$packages"
 }

@@ -79,12 +79,12 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 	config.Health, config.Metrics = healthmonitor.ProbeHandler(p.Health), healthmonitor.MetricsHandler(p.Health)
 	config.OnCertificate = p.WatchGatewayCertificate
 	config.Portal = func(address string) http.Handler {
-		return portal.New(portal.Config{Node: p.Connector, Secret: secret, Address: address})
+		return portal.New(portal.Config{Node: p.GatewayNode, Secret: secret, Address: address})
 	}
 	if g.url != "" {
 		config.Tunnel = p.ServeTunnel
 	}
-	config.Workspace = workspace.New(workspace.Config{Node: p.Connector, Operations: p.Handler(), Files: frontend.Assets()})
+	config.Workspace = workspace.New(workspace.Config{Node: p.GatewayNode, Operations: p.Handler(), Files: frontend.Assets()})
 	for _, endpoint := range gatewayEndpoints {
 		config.Endpoints[endpoint.name] = endpoint.serve(p)
 	}

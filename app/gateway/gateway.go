@@ -25,9 +25,9 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/access"
 	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/web"
 	"holdfast/sync/tunnel"
 )
@@ -55,7 +55,7 @@ type Config struct {
 	Health, Metrics http.Handler
 	// OnCertificate, if set, is told the status of the certificate after each check for a new one.
 	OnCertificate func(health.GatewayStatus)
-	// Portal, if set, creates the handler for the portal's address, which ends in connection.PortalPath.
+	// Portal, if set, creates the handler for the portal's address, which ends in access.PortalPath.
 	Portal func(address string) http.Handler
 	// Workspace, if set, is offered the requests for web.Base and "/", and those for paths that no other endpoint has.
 	Workspace Workspace
@@ -113,7 +113,7 @@ func Serve(c Config) (*Gateway, error) {
 		g.public = append(g.public, publicEndpoint{TunnelName, tunnel.Path, tunnel.Handler(c.Tunnel)})
 	}
 	if c.Portal != nil {
-		g.public = append(g.public, publicEndpoint{PortalName, connection.PortalPath, c.Portal(origin + connection.PortalPath)})
+		g.public = append(g.public, publicEndpoint{PortalName, access.PortalPath, c.Portal(origin + access.PortalPath)})
 	}
 	g.public = slices.DeleteFunc(g.public, func(endpoint publicEndpoint) bool { return endpoint.handler == nil })
 	g.server = &http.Server{
@@ -201,7 +201,7 @@ func (g *Gateway) Addresses() map[string]string {
 		addresses[endpoint.name] = g.origin + endpoint.path
 	}
 	if g.config.Workspace != nil {
-		addresses[SignInName] = g.origin + connection.SignInPath
+		addresses[SignInName] = g.origin + access.SignInPath
 	}
 	return addresses
 }

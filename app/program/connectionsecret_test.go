@@ -8,7 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/overview"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
@@ -19,7 +19,7 @@ func connect(t testing.TB, p *Program, kind string, fields facts) string {
 	fields["trusted_certificate"], _ = remotetest.Certificate()
 	id := callAPIAndDecode[site.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
 	waitCommitted(t, p)
-	callAPIAndDecode[integrationservice.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
+	callAPIAndDecode[overview.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
 	waitCommitted(t, p)
 	return id
 }
@@ -40,12 +40,12 @@ func TestANodeThatComesLaterGetsTheSecret(t *testing.T) {
 	mailbox := first.site.desk.Records().Get(uuid.MustParse(id))
 	for _, node := range []*Program{second, third} {
 		waittest.Equal(t, "the secret that the node decrypts", remotetest.Password, func() string {
-			secret, _ := node.site.connector.Secret(mailbox)
+			secret, _ := node.site.keyring.Secret(mailbox)
 			return secret
 		})
 	}
 	waitCaughtUp(t, desktop, first)
-	if _, err := desktop.site.connector.Secret(mailbox); !fault.Is(err, fault.Forbidden) {
+	if _, err := desktop.site.keyring.Secret(mailbox); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a desktop opens it: %v", err)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/inventory"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 	"holdfast/backend/scheduler"
@@ -62,7 +62,7 @@ func (p *Program) AuthenticateAlertSource(source, token string) (gateway.RecordA
 	}
 	state, err := monitoringservice.AuthorizeAlertSource(s.jobEnv, source, token)
 	if err == nil {
-		err = integrationservice.UseToken(s.jobEnv.Desk, state)
+		err = accessservice.UseToken(s.jobEnv.Desk, state)
 	}
 	if err != nil {
 		return nil, err

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/pager"
+	"holdfast/backend/itsm/paging/pager"
 	"holdfast/sync/syncer"
 )
 
@@ -19,7 +19,7 @@ import (
 func (s *activeSite) newPager() *pager.Pager {
 	p := s.program
 	return pager.New(pager.Config{
-		Services: s.services, IsNode: s.replica.IsNode(), Contact: s.contact, Secret: s.connector.Secret, Log: p.config.Log,
+		Services: s.services, IsNode: s.replica.IsNode(), Contact: s.contact, Secret: s.keyring.Secret, Log: p.config.Log,
 		AckURL: func() string { return *cmp.Or(p.ackURL.Load(), new("")) }, PollInterval: p.config.PollInterval,
 	})
 }

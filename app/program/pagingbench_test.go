@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/itsm/people/rota"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/ticket"

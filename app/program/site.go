@@ -29,11 +29,12 @@ import (
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm"
+	"holdfast/backend/itsm/connection/connector"
+	"holdfast/backend/itsm/connection/keyring"
 	"holdfast/backend/itsm/continuity/drill"
 	"holdfast/backend/itsm/continuity/plan"
-	"holdfast/backend/itsm/integration/connector"
-	"holdfast/backend/itsm/integration/pager"
-	"holdfast/backend/itsm/migration/apiimport"
+	"holdfast/backend/itsm/mail/mailer"
+	"holdfast/backend/itsm/paging/pager"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 	"holdfast/backend/site/configsync"
@@ -74,7 +75,10 @@ type activeSite struct {
 	backups     *backups.Service
 	imports     *imports.Imports
 	bundles     *bundles.Bundles
-	connector   *connector.Connector
+	keyring     *keyring.Keyring
+	runner      *connector.Runner
+	people      *connector.People
+	mailer      *mailer.Mailer
 	pager       *pager.Pager
 	drills      *drill.Runner
 	services    *site.Services
@@ -126,7 +130,7 @@ func (s *activeSite) startServices(ctx context.Context) error {
 		}
 	}
 	s.services = s.newServices()
-	if err := s.createConnector(); err != nil {
+	if err := s.createConnectors(); err != nil {
 		return err
 	}
 	s.pager = s.newPager()
@@ -144,7 +148,7 @@ func (s *activeSite) startLocalJobs() {
 	running.Go(func() { s.health.ServeRetries(jobsCtx) })
 	running.Go(func() { s.readiness.Exchange(jobsCtx) })
 	s.scheduler.Start(jobsCtx, &running, append(
-		s.connector.Jobs(), apiimport.Job(s.connector), s.pager.Job(), s.inventoryFolderJob(), s.metricCache.Job(),
+		s.polledJobs(), s.pager.Job(), s.inventoryFolderJob(), s.metricCache.Job(),
 		s.files.EvictionJob(), s.drills.Job(), s.health.Job(), s.readiness.Job(), s.pager.StaffAlertJob(),
 	)...)
 	s.onClose(func() error {

@@ -18,8 +18,9 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/discovery"
-	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/monitoring/check"
 	"holdfast/backend/itsm/ticket"
 )
@@ -93,8 +94,8 @@ type Exportable interface {
 var clusterKinds = []string{
 	"device", "repository", "cluster", "sequence", "holder", identity.Invite, check.KindHistory,
 	discovery.KindRange, discovery.KindScan, discovery.KindFinding,
-	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
-	connection.KindBrowserAccess, connection.KindSignInMethod,
+	connection.KindSecret, connection.KindProgress, connection.KindDelivery, access.KindToken,
+	connection.KindBrowserAccess, access.KindSignInMethod,
 }
 
 // Write exports every record as a line of JSON, except placeholders and those of clusterKinds. People and services come first, so that a

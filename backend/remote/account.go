@@ -18,7 +18,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 )
 
 // Account holds the servers and credentials of a mailbox.
@@ -42,7 +43,7 @@ type Account struct {
 // service account.
 func NewAccount(mailbox *record.State, secret string) (*Account, error) {
 	trust, err := NewTrust(mailbox.Text(connection.FieldCertificate))
-	a := &Account{Trust: trust, User: mailbox.Text(identity.FieldEmail), Folder: cmp.Or(mailbox.Text(connection.FieldFolder), "INBOX")}
+	a := &Account{Trust: trust, User: mailbox.Text(identity.FieldEmail), Folder: cmp.Or(mailbox.Text(mailmodel.FieldFolder), "INBOX")}
 	a.Domain = mail.Domain(a.User)
 	a.IMAP, a.SMTP = connection.MailServers(mailbox)
 	switch mailbox.Text(connection.FieldSignIn) {
@@ -66,7 +67,7 @@ func NewAccount(mailbox *record.State, secret string) (*Account, error) {
 func NewRelayAccount(mailbox *record.State, secret string) (*Account, error) {
 	trust, err := NewTrust(mailbox.Text(connection.FieldCertificate))
 	a := &Account{Trust: trust, SMTP: mailbox.Text(connection.FieldRelay), Domain: mail.Domain(mailbox.Text(identity.FieldEmail))}
-	if a.User = mailbox.Text(connection.FieldRelayUser); a.User != "" {
+	if a.User = mailbox.Text(mailmodel.FieldRelayUser); a.User != "" {
 		a.Password = secret
 	}
 	return a, err

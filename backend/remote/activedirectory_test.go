@@ -16,7 +16,8 @@ import (
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
 	"holdfast/backend/remote/remotetest"
 )
@@ -51,7 +52,7 @@ func (d sambaDomain) open(changes map[string]string) (*Directory, error) {
 	certificate, _ := remotetest.Certificate()
 	texts := map[string]string{
 		connection.FieldURL: "ldaps://127.0.0.1", connection.FieldCertificate: certificate,
-		connection.FieldUser: `NORTHLAKE\reader`, connection.FieldBase: remotetest.Domain,
+		connection.FieldUser: `NORTHLAKE\reader`, directory.FieldBase: remotetest.Domain,
 	}
 	maps.Copy(texts, changes)
 	settings := &record.State{Fields: map[string]record.Field{}}
@@ -195,7 +196,7 @@ func (d sambaDomain) checkGroups() {
 func (d sambaDomain) checkConnections() {
 	_, err := d.open(map[string]string{connection.FieldURL: "ldap://127.0.0.1", connection.FieldCertificate: ""})
 	d.expectAdvice(err, bindNeedsTLS)
-	_, err = d.reader(map[string]string{connection.FieldBase: "DC=elsewhere,DC=example"}).People(time.Now())
+	_, err = d.reader(map[string]string{directory.FieldBase: "DC=elsewhere,DC=example"}).People(time.Now())
 	d.expectAdvice(err, baseElsewhere)
 	found, err := d.admin.Search(&ldap.SearchRequest{BaseDN: remotetest.Domain, Scope: ldap.ScopeWholeSubtree, Filter: defaultFilter})
 	d.must(err)
@@ -214,7 +215,7 @@ func (d sambaDomain) checkPaging() {
 		all = append(all, d.add("contact", fmt.Sprint("Contact ", i)))
 	}
 	d.set(d.add("group", "Contacts"), "member", all...)
-	directory := d.reader(map[string]string{connection.FieldFilter: "objectClass=contact"})
+	directory := d.reader(map[string]string{directory.FieldFilter: "objectClass=contact"})
 	entries, err := directory.People(time.Now())
 	d.must(err)
 	members, _, err := directory.GroupMembers([]string{"Contacts"})

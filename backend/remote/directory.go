@@ -13,7 +13,8 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
 )
 
@@ -45,18 +46,18 @@ var attributes = map[string][]string{
 
 // OpenDirectory connects to the LDAP server that a directory record names, and signs in with the record's user and the password. The
 // connection ends when ctx does or Close is called.
-func OpenDirectory(ctx context.Context, directory *record.State, password string) (*Directory, error) {
-	trust, err := NewTrust(directory.Text(connection.FieldCertificate))
+func OpenDirectory(ctx context.Context, conn *record.State, password string) (*Directory, error) {
+	trust, err := NewTrust(conn.Text(connection.FieldCertificate))
 	if err != nil {
 		return nil, err
 	}
-	l, err := trust.dial(ctx, directory.Text(connection.FieldURL), "389", "636", "636")
+	l, err := trust.dial(ctx, conn.Text(connection.FieldURL), "389", "636", "636")
 	if err != nil {
 		return nil, err
 	}
 	d := &Directory{
-		ldap.NewConn(l, false), directory.Text(connection.FieldBase), cmp.Or(directory.Text(connection.FieldFilter), defaultFilter),
-		cmp.Or(directory.Text(connection.FieldGroupBase), directory.Text(connection.FieldBase)),
+		ldap.NewConn(l, false), conn.Text(directory.FieldBase), cmp.Or(conn.Text(directory.FieldFilter), defaultFilter),
+		cmp.Or(conn.Text(directory.FieldGroupBase), conn.Text(directory.FieldBase)),
 	}
 	if !strings.HasPrefix(d.filter, "(") {
 		d.filter = "(" + d.filter + ")"
@@ -67,7 +68,7 @@ func OpenDirectory(ctx context.Context, directory *record.State, password string
 		err = l.withTimeout(stepTimeout, func() error { return d.conn.StartTLS(l.startTLS) })
 	}
 	if err == nil {
-		err = d.conn.Bind(directory.Text(connection.FieldUser), password)
+		err = d.conn.Bind(conn.Text(connection.FieldUser), password)
 	}
 	if err != nil {
 		d.Close()

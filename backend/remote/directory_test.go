@@ -6,7 +6,8 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/remote/remotetest"
 )
 
@@ -17,7 +18,7 @@ func TestSigningInNeedsACurrentAccountAndProvesNoSharedAddress(t *testing.T) {
 	)
 	settings := &record.State{Fields: map[string]record.Field{}}
 	for field, text := range map[string]string{
-		connection.FieldURL: "ldap://" + server.Address, connection.FieldUser: remotetest.Reader, connection.FieldBase: remotetest.Base,
+		connection.FieldURL: "ldap://" + server.Address, connection.FieldUser: remotetest.Reader, directory.FieldBase: remotetest.Base,
 	} {
 		settings.Fields[field] = record.Field{Values: []record.Held{{Value: record.Text(text)}}}
 	}

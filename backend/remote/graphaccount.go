@@ -14,7 +14,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/remote/graph"
 )
 

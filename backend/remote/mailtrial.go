@@ -8,14 +8,14 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/remote/graph"
 	"holdfast/backend/remote/refusal"
 )
 
 // TestInbox opens the folder as the mail reader does, and counts its unread messages without fetching or changing any. It returns the
 // steps that were completed. An error belongs to the next one.
-func (a *Account) TestInbox(ctx context.Context) ([]connection.TestStep, error) {
+func (a *Account) TestInbox(ctx context.Context) ([]mailmodel.TestStep, error) {
 	ctx, progress := withTrace(ctx)
 	err := a.testGraphSignIn(ctx, progress)
 	var unread []MessageKey
@@ -28,9 +28,9 @@ func (a *Account) TestInbox(ctx context.Context) ([]connection.TestStep, error) 
 	}
 	if len(unread) == 0 {
 		none := i18n.T("remote.testNoUnread", "The folder has no unread emails.")
-		return append(steps, connection.NewTestStep(connection.StepFolder, connection.StepPassed, none)), nil
+		return append(steps, mailmodel.NewTestStep(mailmodel.StepFolder, mailmodel.StepPassed, none)), nil
 	}
-	return append(steps, connection.NewTestStep(connection.StepFolder, connection.StepWarning, i18n.N(
+	return append(steps, mailmodel.NewTestStep(mailmodel.StepFolder, mailmodel.StepWarning, i18n.N(
 		"remote.testUnread", len(unread),
 		"{{.count}} unread email would become a ticket. If it should not, mark it as read or move it first.",
 		"{{.count}} unread emails would become tickets. If they should not, mark them as read or move them first.",
@@ -48,7 +48,7 @@ func (a *Account) listUnread(ctx context.Context) ([]MessageKey, error) {
 
 // TestSender signs in as the mail sender does, and sends the message unless it is nil. It returns the steps that were completed. An error
 // belongs to the next one.
-func (a *Account) TestSender(ctx context.Context, message *mail.Outgoing) ([]connection.TestStep, error) {
+func (a *Account) TestSender(ctx context.Context, message *mail.Outgoing) ([]mailmodel.TestStep, error) {
 	ctx, progress := withTrace(ctx)
 	err := a.testGraphSignIn(ctx, progress)
 	var sender Sender
@@ -63,12 +63,12 @@ func (a *Account) TestSender(ctx context.Context, message *mail.Outgoing) ([]con
 	steps := progress.completedSteps(nil)
 	if message == nil {
 		unsent := i18n.T("remote.testNoRecipient", "Enter a recipient to test whether the mailbox may send.")
-		return append(steps, connection.NewTestStep(connection.StepSend, connection.StepSkipped, unsent)), nil
+		return append(steps, mailmodel.NewTestStep(mailmodel.StepSend, mailmodel.StepSkipped, unsent)), nil
 	}
 	if err := sender.Send(message); err != nil {
 		return steps, rejectionFault(err)
 	}
-	return append(steps, connection.NewTestStep(connection.StepSend, connection.StepPassed, i18n.T(
+	return append(steps, mailmodel.NewTestStep(mailmodel.StepSend, mailmodel.StepPassed, i18n.T(
 		"remote.testSent", "The server accepted an email to {{.address}}. Check that it arrives.", "address", message.To[0].Email,
 	))), nil
 }
@@ -133,34 +133,34 @@ func rejectionFault(err error) error {
 }
 
 // completedSteps returns the steps up to the sign-in that a connection completed before it ended with err, which may be nil.
-func (t *trace) completedSteps(err error) (steps []connection.TestStep) {
+func (t *trace) completedSteps(err error) (steps []mailmodel.TestStep) {
 	add := func(name, status string, detail i18n.Text) {
-		steps = append(steps, connection.NewTestStep(name, status, detail))
+		steps = append(steps, mailmodel.NewTestStep(name, status, detail))
 	}
 	switch {
 	case !t.connected.Load():
 		return nil
 	case t.proxy != "":
-		add(connection.StepConnect, connection.StepPassed, i18n.T(
+		add(mailmodel.StepConnect, mailmodel.StepPassed, i18n.T(
 			"remote.testViaProxy", "{{.server}} through the proxy {{.proxy}}", "server", t.server, "proxy", t.proxy,
 		))
 	default:
-		add(connection.StepConnect, connection.StepPassed, i18n.Verbatim(t.server))
+		add(mailmodel.StepConnect, mailmodel.StepPassed, i18n.Verbatim(t.server))
 	}
 	switch version := uint16(t.tlsVersion.Load()); {
 	case version != 0:
-		add(connection.StepTLS, connection.StepPassed, i18n.T(
+		add(mailmodel.StepTLS, mailmodel.StepPassed, i18n.T(
 			"remote.testEncrypted", "{{.version}} with a trusted certificate", "version", tls.VersionName(version),
 		))
 	case err == nil || t.mayBePlain && t.signingIn:
-		add(connection.StepTLS, connection.StepWarning, i18n.T("remote.testUnencrypted", "The connection is not encrypted."))
+		add(mailmodel.StepTLS, mailmodel.StepWarning, i18n.T("remote.testUnencrypted", "The connection is not encrypted."))
 	default:
 		return steps
 	}
 	if t.signedIn {
-		add(connection.StepSignIn, connection.StepPassed, i18n.Text{})
+		add(mailmodel.StepSignIn, mailmodel.StepPassed, i18n.Text{})
 	} else if err == nil {
-		add(connection.StepSignIn, connection.StepSkipped, i18n.T("remote.testNoSignIn", "Holdfast uses this server without signing in."))
+		add(mailmodel.StepSignIn, mailmodel.StepSkipped, i18n.T("remote.testNoSignIn", "Holdfast uses this server without signing in."))
 	}
 	return steps
 }

@@ -19,7 +19,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
-	integration "holdfast/backend/itsm/integration/service"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/site"
 )
 
@@ -95,7 +95,7 @@ func TestUndoKeepsWhatColleaguesEditedOrUsed(t *testing.T) {
 	expectNoConflicts(t, ana)
 	ben.CatchUpWith(t, ana)
 	state := ben.Record(t, vpn)
-	if edit, err := ana.Store().Edit(state.Origin("archived").Edit); err != nil || !state.Archived || !integration.IsSilent(edit) {
+	if edit, err := ana.Store().Edit(state.Origin("archived").Edit); err != nil || !state.Archived || !connectionservice.IsSilent(edit) {
 		t.Errorf("the ticket was not archived silently: %+v, %v", edit, err)
 	}
 	expectUndo(t, ana, id, "map[]"+kept)

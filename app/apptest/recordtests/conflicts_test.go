@@ -15,10 +15,12 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/access"
 	changeservice "holdfast/backend/itsm/change/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
@@ -46,13 +48,13 @@ var constrainedValues = map[string][2]string{
 	maintenance.FieldMin:         {"1", "2"},
 	maintenance.FieldMax:         {"8", "9"},
 
-	connection.FieldTenant:        {"one.example", "two.example"},
-	connection.FieldClient:        {"11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-222222222222"},
-	connection.FieldAdministrator: {"one@example.org", "two@example.org"},
-	connection.FieldPushContact:   {"one@example.org", "two@example.org"},
-	connection.FieldSignInURL:     closedAddresses,
-	connection.FieldGraphURL:      closedAddresses,
-	connection.FieldAdminAPIURL:   closedAddresses,
+	connection.FieldTenant:       {"one.example", "two.example"},
+	connection.FieldClient:       {"11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-222222222222"},
+	directory.FieldAdministrator: {"one@example.org", "two@example.org"},
+	access.FieldPushContact:      {"one@example.org", "two@example.org"},
+	connection.FieldSignInURL:    closedAddresses,
+	connection.FieldGraphURL:     closedAddresses,
+	connection.FieldAdminAPIURL:  closedAddresses,
 }
 
 // closedAddresses are valid URLs at which nothing can listen.

@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
@@ -159,7 +159,7 @@ func TestALaptopSeesThatTheLeaderCannotReadAMailbox(t *testing.T) {
 	apptest.Parallel(t)
 	server := remotetest.StartIMAP(t)
 	leader, laptop := leaderAndLaptop(t)
-	mailbox := integrationtest.Connect(t, leader, "mailbox", apptest.Fields{"email": "it@northlake.example", "imap_server": server.Address})
+	mailbox := connectiontest.Connect(t, leader, "mailbox", apptest.Fields{"email": "it@northlake.example", "imap_server": server.Address})
 	apptest.Post[any](t, leader, "/connections/"+mailbox+"/secret", apptest.Fields{"secret": "mistyped"})
 	waittest.Contains(t, "the laptop's list", `"cause":"Northlake IT: `, func() string {
 		awaitFailingJobs(t, leader, laptop, 1)

@@ -11,7 +11,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testtier"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/site"
 )
 
@@ -40,8 +40,8 @@ func TestAPhonesEditHasTheTimeOfItsAction(t *testing.T) {
 }
 
 func TestAPhonesLateReplyIsMailedOnce(t *testing.T) {
-	s := integrationtest.NewMailSite(t)
-	id := s.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
+	s := mailtest.NewMailSite(t)
+	id := s.Receive(t, mailtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
 	s.Sent(t, 1)
 	phone := phoneAt(s.App, s.Actor().Person.String())
 	reply := phone.NewAction("reply", id, sampleInput{Text: "On my way"})

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
 )
 
 func TestWhatEachStarterRoleMayCreate(t *testing.T) {
@@ -28,7 +28,7 @@ func TestWhatEachStarterRoleMayCreate(t *testing.T) {
 		id := s.addPerson(t, role.Label, role.Key)
 		person := uuid.MustParse(id)
 		s.Settle(t)
-		if may := integrationservice.MayUseBrowser(s.Desk(), s.Record(t, id)); may != (role.Key != "requester") {
+		if may := accessservice.MayUseBrowser(s.Desk(), s.Record(t, id)); may != (role.Key != "requester") {
 			t.Errorf("%s may use a browser: %t", role.Key, may)
 		}
 		listed, isLimited := further[role.Key]

@@ -12,8 +12,8 @@ import (
 
 	"holdfast/app/api"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/channel"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
@@ -122,8 +122,8 @@ func (o *outageDrill) createRecords(t *testing.T) {
 
 // createChannels starts a stand-in for every type of channel. Blaise is paged through all of them at once, and Ada by SMS.
 func (o *outageDrill) createChannels(t *testing.T) {
-	devices := get[integrationservice.ChannelList](t, o.a, "/channels").Devices
-	sender := devices[slices.IndexFunc(devices, func(d integrationservice.ChannelDevice) bool { return d.Name == "Desktop A" })].ID
+	devices := get[pagingservice.ChannelList](t, o.a, "/channels").Devices
+	sender := devices[slices.IndexFunc(devices, func(d pagingservice.ChannelDevice) bool { return d.Name == "Desktop A" })].ID
 	save := func(s *channelstest.StandIn) {
 		request := s.SaveRequest(sender)
 		if s.Config.Type == channel.Modem {
@@ -132,13 +132,13 @@ func (o *outageDrill) createChannels(t *testing.T) {
 		o.a.call(t, http.MethodPut, "/channels/"+s.Config.ID.String(), request, nil)
 	}
 	o.providers = map[channel.Type]*channelstest.StandIn{}
-	var steps []integrationservice.PagingStep
+	var steps []pagingservice.PagingStep
 	for _, kind := range channelstest.Types() {
 		s := channelstest.Start(t, kind)
 		s.Config.MajorUpdates = kind == channel.Slack
 		save(s)
 		o.providers[kind] = s
-		steps = append(steps, integrationservice.PagingStep{Channel: s.Config.ID.String(), Address: channelstest.Recipient(kind)})
+		steps = append(steps, pagingservice.PagingStep{Channel: s.Config.ID.String(), Address: channelstest.Recipient(kind)})
 	}
 	o.lateChat = channelstest.Start(t, channel.Mattermost)
 	o.lateChat.Config.Name, o.lateChat.Config.MajorUpdates = "Late chat", true
@@ -146,10 +146,10 @@ func (o *outageDrill) createChannels(t *testing.T) {
 	save(o.lateChat)
 
 	awaitConverged(t, o.nodes[0], o.a, o.b)
-	o.b.call(t, http.MethodPut, "/notifications/channels", integrationservice.PagingSteps{Steps: steps}, nil)
-	bySMS := integrationservice.PagingStep{Channel: o.providers[channel.TwilioSMS].Config.ID.String(), Address: adasPhone}
+	o.b.call(t, http.MethodPut, "/notifications/channels", pagingservice.PagingSteps{Steps: steps}, nil)
+	bySMS := pagingservice.PagingStep{Channel: o.providers[channel.TwilioSMS].Config.ID.String(), Address: adasPhone}
 	o.a.call(
-		t, http.MethodPut, "/notifications/channels", integrationservice.PagingSteps{Steps: []integrationservice.PagingStep{bySMS}}, nil,
+		t, http.MethodPut, "/notifications/channels", pagingservice.PagingSteps{Steps: []pagingservice.PagingStep{bySMS}}, nil,
 	)
 }
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/overview"
 	"holdfast/backend/remote/graph/graphtest"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
@@ -49,8 +49,8 @@ func killWhileMailComesIn(t *testing.T, server mailServer) {
 	server.fields["title"] = "IT"
 	d.call(t, http.MethodPost, "/records/mailbox", map[string]any{"fields": server.fields}, &mailbox)
 	d.call(
-		t, http.MethodPost, "/connections/"+mailbox.ID+"/secret", integrationservice.ConnectionSecret{Secret: server.secret},
-		&integrationservice.ConnectionSecret{},
+		t, http.MethodPost, "/connections/"+mailbox.ID+"/secret", overview.ConnectionSecret{Secret: server.secret},
+		&overview.ConnectionSecret{},
 	)
 	count := func(kind string) int {
 		return get[struct{ Total int }](t, d, "/records?view=all&limit=1&kind="+kind).Total

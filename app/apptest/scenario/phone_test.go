@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/uuid"
 
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -34,7 +34,7 @@ func pairPhone(t *testing.T, admin, node *device, address string) *device {
 		"title": "Holdfast", "url": origin, "allow_phones": true,
 	}}, nil)
 	awaitConverged(t, node, admin)
-	var link integrationservice.PairingLink
+	var link accessservice.PairingLink
 	admin.call(t, http.MethodPost, "/people/"+admin.person+"/pairing-link", nil, &link)
 	awaitConverged(t, node, admin)
 

@@ -10,7 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/porttest"
 	governanceservice "holdfast/backend/itsm/governance/service"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/site"
 )
 
@@ -129,9 +129,9 @@ func syncReleasedDesktop(t *testing.T, program string) {
 }
 
 // sideMessage is the request for an email that starts a side conversation.
-var sideMessage = integrationservice.EmailRequest{
+var sideMessage = mailservice.EmailRequest{
 	Recipients: site.Recipients{To: []site.Recipient{{Address: "support@supplier.example"}}}, Text: "Is the gateway faulty?",
-	Side: &integrationservice.SideRequest{Subject: "Gateway"},
+	Side: &mailservice.SideRequest{Subject: "Gateway"},
 }
 
 // checkReadsNewMailFeatures starts a side conversation and adds a Graph mailbox. The old desktop takes the message for an internal note.

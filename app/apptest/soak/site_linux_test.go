@@ -11,7 +11,7 @@ import (
 	"holdfast/app/program"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
@@ -71,7 +71,7 @@ func newSite(t *testing.T, desktops int) *soakSite {
 // configure sets up a service, the mailbox, an alert source and daily backups.
 func (s *soakSite) configure(t *testing.T, admin *apptest.App, backupFolder string) {
 	s.service = admin.CreateLiveService(t, "Printing")
-	integrationtest.Connect(t, admin, "mailbox", apptest.Fields{
+	connectiontest.Connect(t, admin, "mailbox", apptest.Fields{
 		"email": "help@northlake.example", "imap_server": s.imap.Address, "smtp_server": s.smtp.Address,
 	})
 	source := admin.Create(t, "alert_source", apptest.Fields{"title": "Monitoring"})

@@ -12,7 +12,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/site"
 )
 
@@ -54,7 +54,7 @@ func (s *soakSite) addNote(t *testing.T, d *device) {
 // of leader, but only with the same Message-ID.
 func (s *soakSite) exchangeMail(t *testing.T, round int) {
 	title := s.newTitle("Scanner fails")
-	s.imap.Deliver(t, integrationtest.Message(fmt.Sprintf("requester%d@kestrel.example", round%50), "Subject: "+title, "It beeps."))
+	s.imap.Deliver(t, mailtest.Message(fmt.Sprintf("requester%d@kestrel.example", round%50), "Subject: "+title, "It beeps."))
 	waittest.Equal(t, "the number of unread mails", 0, func() int { return s.imap.Unread(t) })
 	s.clock.advance(time.Minute) // outgoing mail is held back for batching
 	waittest.True(t, "the receipt for "+title, func() bool {

@@ -1,4 +1,4 @@
-package module_test
+package portal_test
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -31,16 +32,16 @@ approval: {groups: [{label: Buyer, people: [Olga], when: {parts: [ram]}}]}
 `
 
 // submitQuote submits a form with nothing but a file, and returns the response.
-func (v *visitor) submitQuote(page string) string {
+func submitQuote(t *testing.T, v *portaltest.Visitor, page string) string {
 	var body bytes.Buffer
 	parts := multipart.NewWriter(&body)
 	_ = parts.WriteField("send", "")
 	file, _ := parts.CreateFormFile("answer-quote", "quote.txt")
 	_, _ = io.WriteString(file, "195 in all")
 	_ = parts.Close()
-	answer, err := v.Post(v.address+page, parts.FormDataContentType(), &body)
+	answer, err := v.Post(v.Address+page, parts.FormDataContentType(), &body)
 	if err != nil {
-		v.t.Fatal(err)
+		t.Fatal(err)
 	}
 	defer answer.Body.Close()
 	html, _ := io.ReadAll(answer.Body)
@@ -48,7 +49,7 @@ func (v *visitor) submitQuote(page string) string {
 }
 
 func TestAnswerTypesInThePortal(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	o.Create(t, "person", apptest.Fields{"title": "Olga", "email": "olga@k.example", "roles": []string{"finance"}})
 	user := o.Create(t, "person", apptest.Fields{"title": "Ida", "email": "ida@k.example"})
 	stranger := o.Create(t, "person", apptest.Fields{"title": "Hidden Person", "email": "h@k.example"})
@@ -58,19 +59,19 @@ func TestAnswerTypesInThePortal(t *testing.T) {
 	o.PublishFile(t, "forms/upgrade.yaml", upgradeForm)
 	o.Settle(t)
 	ida, olga := signIn("ida@k.example"), signIn("olga@k.example")
-	seen := ida.open(page, "", "Own laptop")
-	seen += ida.open(page, "send=&answer-device="+foreign+"&answer-who="+stranger, "Select one of the options.")
+	seen := ida.Open(page, "", "Own laptop")
+	seen += ida.Open(page, "send=&answer-device="+foreign+"&answer-who="+stranger, "Select one of the options.")
 	answers := "send=&once=1&other-who=h@k.example&answer-parts=disk&answer-parts=ram&answer-cables=3&answer-device=" + own +
-		"&kept-quote=" + hiddenValue(t, ida.submitQuote(page), "kept-quote")
-	olga.open(page, answers, "A file is no longer available")
-	ida.open(page, answers+"&price-list=outdated", "Please check the price", "quote.txt", `value="ram" checked`)
-	seen += ida.open(page, answers+"&price-list="+hiddenValue(t, seen, "price-list"), "We have received your request", "195.00")
+		"&kept-quote=" + portaltest.HiddenValue(t, submitQuote(t, ida, page), "kept-quote")
+	olga.Open(page, answers, "A file is no longer available")
+	ida.Open(page, answers+"&price-list=outdated", "Please check the price", "quote.txt", `value="ram" checked`)
+	seen += ida.Open(page, answers+"&price-list="+portaltest.HiddenValue(t, seen, "price-list"), "We have received your request", "195.00")
 	apptest.AssertOmits(t, seen, "Hidden", stranger, foreign)
 	o.Settle(t)
 	request := o.Services().RecordByNumber("REQ-LYO-00001")
 	page = "records/" + request.ID.String()
-	olga.open(page, "", "Upgrade for h@k.example", "Memory, Disk", "Own laptop")
-	olga.open(page+"/attachments/"+attachment.Of(request)[0].ID.String()+"/content", "", "195 in all")
+	olga.Open(page, "", "Upgrade for h@k.example", "Memory, Disk", "Own laptop")
+	olga.Open(page+"/attachments/"+attachment.Of(request)[0].ID.String()+"/content", "", "195 in all")
 	for question, groups := range map[string][]string{"who": {"Hidden Person"}, "device": {"Own laptop"}, "parts": {"Memory", "Disk"}} {
 		apptest.AssertContains(t, o.ReportText(t, "created?by="+metrics.AnswerName("upgrade", question)), groups...)
 	}

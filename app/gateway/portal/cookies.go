@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 )
 
 const (
@@ -34,7 +34,7 @@ func (v *visit) cookieSignature(name, content string) string {
 func (v *visit) setSignedCookie(name, value string, lifetime time.Duration) {
 	content := base64.RawURLEncoding.EncodeToString([]byte(v.services.Now().Add(lifetime).UTC().Format(time.RFC3339) + " " + value))
 	http.SetCookie(v.w, &http.Cookie{
-		Name: name, Value: content + "." + v.cookieSignature(name, content), Path: connection.PortalPath,
+		Name: name, Value: content + "." + v.cookieSignature(name, content), Path: access.PortalPath,
 		MaxAge: cmp.Or(int(lifetime.Seconds()), -1), HttpOnly: true, SameSite: http.SameSiteLaxMode,
 		Secure: strings.HasPrefix(v.baseURL(), "https:"),
 	})

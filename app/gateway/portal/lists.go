@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -41,7 +41,7 @@ func (v *visit) newListRow(state *record.State) listRow {
 		row.Caller = v.services.Desk.NameOf(requester)
 	}
 	if !v.mayRead(state) && !v.followsDirectly(state) { // the title of somebody else's case, into which the visitor's was merged
-		row.Title = v.Localize(integrationservice.RestrictedTitle)
+		row.Title = v.Localize(pagingservice.RestrictedTitle)
 	}
 	return row
 }

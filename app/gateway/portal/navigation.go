@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 )
 
 // navigationItem is an entry of the main navigation.
@@ -18,7 +18,7 @@ type navigationItem struct {
 // Navigation returns the entries of the main navigation that the visitor may open.
 func (v *visit) Navigation() (items []navigationItem) {
 	add := func(path, icon string, label i18n.Text, templates ...string) {
-		items = append(items, navigationItem{connection.PortalPath + path, icon, v.Localize(label), slices.Contains(templates, v.Template)})
+		items = append(items, navigationItem{access.PortalPath + path, icon, v.Localize(label), slices.Contains(templates, v.Template)})
 	}
 	add("", "home", i18n.T("portal.navHome", "Home"), "home")
 	if v.IsMember() {
@@ -35,7 +35,7 @@ func (v *visit) Navigation() (items []navigationItem) {
 // LanguageLink returns the address of the current page in another language. A page that answers a form leads to the home page instead.
 func (v *visit) LanguageLink(tag string) string {
 	if v.r.Method != http.MethodGet {
-		return connection.PortalPath + "?language=" + tag
+		return access.PortalPath + "?language=" + tag
 	}
 	query := v.r.URL.Query()
 	query.Del("sent")
@@ -51,7 +51,7 @@ func (v *visit) openFormsPage() error {
 	if !slices.Contains(formActions, "/"+v.r.PathValue("form")) {
 		return errPageNotFound
 	}
-	return v.redirect(strings.TrimPrefix(pageOfRequest(v.r), connection.PortalPath))
+	return v.redirect(strings.TrimPrefix(pageOfRequest(v.r), access.PortalPath))
 }
 
 // pageOfRequest returns the address of the page that a request opens, or whose form it submits.

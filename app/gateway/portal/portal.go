@@ -10,13 +10,12 @@ import (
 	"holdfast/app/gateway/signin"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
+	"holdfast/backend/itsm/access"
 )
 
 // Config holds the dependencies of the portal.
 type Config struct {
-	Node    func() (*connector.Connector, error)
+	Node    func() (*signin.Node, error)
 	Secret  []byte // signs the cookies
 	Address string // the portal's URL, unless its record names another
 }
@@ -32,12 +31,12 @@ const (
 	filesBytesMax = 25 << 20
 )
 
-// New returns the handler for everything below connection.PortalPath.
+// New returns the handler for everything below access.PortalPath.
 func New(c Config) http.Handler {
 	p, mux := &portal{Config: c}, http.NewServeMux()
-	add := func(level access, routes map[string]func(*visit) error) {
+	add := func(level clearance, routes map[string]func(*visit) error) {
 		for route, handle := range routes {
-			mux.Handle(strings.Replace(route, " ", " "+connection.PortalPath, 1), p.pageHandler(level, handle))
+			mux.Handle(strings.Replace(route, " ", " "+access.PortalPath, 1), p.pageHandler(level, handle))
 		}
 	}
 	add(anybody, map[string]func(*visit) error{
@@ -88,18 +87,18 @@ func New(c Config) http.Handler {
 		"POST status/feed":       (*visit).resetFeed,
 		"GET search":             (*visit).searchPage,
 	})
-	mux.Handle("GET "+connection.PortalPath+"static/{file...}", http.HandlerFunc(serveStatic))
-	mux.Handle("GET /{$}", http.RedirectHandler(connection.PortalPath, http.StatusSeeOther))
+	mux.Handle("GET "+access.PortalPath+"static/{file...}", http.HandlerFunc(serveStatic))
+	mux.Handle("GET /{$}", http.RedirectHandler(access.PortalPath, http.StatusSeeOther))
 	return http.NewCrossOriginProtection().Handler(mux)
 }
 
-// access is the level that a visitor needs to open a page.
-type access int
+// clearance is the level that a visitor needs to open a page.
+type clearance int
 
 const (
-	anybody access = iota
-	guests         // anybody with a person record, even if it was only created from a mail
-	members        // members of the organisation
+	anybody clearance = iota
+	guests            // anybody with a person record, even if it was only created from a mail
+	members           // members of the organisation
 )
 
 var errPageNotFound = fault.New(
@@ -108,7 +107,7 @@ var errPageNotFound = fault.New(
 
 // pageHandler wraps a page with the security headers, the access check, form parsing and error handling. If the page requires signing in,
 // an anonymous visitor is redirected there, and a cookie remembers the page.
-func (p *portal) pageHandler(level access, handle func(*visit) error) http.HandlerFunc {
+func (p *portal) pageHandler(level clearance, handle func(*visit) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'")
 		w.Header().Set("X-Content-Type-Options", "nosniff")

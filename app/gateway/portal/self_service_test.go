@@ -1,12 +1,7 @@
-package module_test
+package portal_test
 
 import (
-	"bytes"
-	"io"
-	"mime/multipart"
 	"net/http"
-	"net/textproto"
-	"net/url"
 	"regexp"
 	"strings"
 	"testing"
@@ -15,74 +10,29 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/directory/directorytest"
 	governanceservice "holdfast/backend/itsm/governance/service"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/remote/remotetest"
 )
 
-// newPortalSite returns a site with a portal for the domain k.example, and a function that signs a visitor in by mail.
-func newPortalSite(t *testing.T) (*integrationtest.MailSite, func(address string) *visitor) {
-	o := integrationtest.NewMailSite(t)
-	o.Create(t, "portal", apptest.Fields{"title": "Help", "url": "https://help.example", "house_domains": []string{"k.example"}})
-	o.WaitCommitted(t)
-	browser := servePortal(t, o.App)
-	return o, func(address string) *visitor { return signedInByMail(t, o, browser, address) }
-}
-
-// hiddenValue returns the value of a hidden field in a page.
-func hiddenValue(t *testing.T, page, name string) string {
-	t.Helper()
-	found := regexp.MustCompile(`name="` + name + `" value="([^"]+)"`).FindStringSubmatch(page)
-	if found == nil {
-		t.Fatalf("there is no field %s in %s", name, page)
-	}
-	return found[1]
-}
-
 const pngSignature = "\x89PNG\r\n\x1a\n"
 
-// upload posts one file to a page and returns the response.
-func (v *visitor) upload(page, name, media, content string) string {
-	v.t.Helper()
-	return v.uploadWith(page, nil, name, media, content)
-}
-
-// uploadWith is upload for a form with further fields.
-func (v *visitor) uploadWith(page string, fields url.Values, name, media, content string) string {
-	v.t.Helper()
-	var body bytes.Buffer
-	form := multipart.NewWriter(&body)
-	for field := range fields {
-		_ = form.WriteField(field, fields.Get(field))
-	}
-	part, _ := form.CreatePart(textproto.MIMEHeader{
-		"Content-Disposition": {multipart.FileContentDisposition("files", name)}, "Content-Type": {media},
-	})
-	_, _ = io.WriteString(part, content)
-	_ = form.WriteField("once", name)
-	_ = form.Close()
-	answer, err := v.Post(v.address+page, form.FormDataContentType(), &body)
-	if err != nil {
-		v.t.Fatal(err)
-	}
-	defer answer.Body.Close()
-	html, _ := io.ReadAll(answer.Body)
-	return string(html)
-}
-
 func TestThePortalServesAnSVGFileAsAPictureOnlyToAnImgElement(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	eva := signIn("eva@k.example")
-	eva.open("report", "title=Scanner&text=It+jams", `class="message own"`)
+	eva.Open("report", "title=Scanner&text=It+jams", `class="message own"`)
 	o.WaitCommitted(t)
 	page := "records/" + o.Services().RecordByNumber("INC-LYO-00001").ID.String()
-	eva.upload(page, "plan.svg", "image/svg+xml", "<svg/>")
+	eva.Upload(page, "plan.svg", "image/svg+xml", "<svg/>")
 	file := attachment.Of(o.Services().RecordByNumber("INC-LYO-00001"))[0]
-	address := eva.address + page + "/attachments/" + file.ID.String() + "/content"
+	address := eva.Address + page + "/attachments/" + file.ID.String() + "/content"
 	for accept, want := range map[string]string{"image/*": attachment.SVG, "text/html,image/*": attachment.OctetStream} {
 		request, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
 		request.Header.Set("Accept", accept)
@@ -99,37 +49,37 @@ func TestThePortalServesAnSVGFileAsAPictureOnlyToAnImgElement(t *testing.T) {
 }
 
 func TestARequesterReopensAndThenClosesTheirTicket(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	service := o.Create(t, "service", apptest.Fields{"title": "Scanning"})
 	eva, carl := signIn("eva@k.example"), signIn("carl@k.example")
-	eva.open("report", "title=Scanner&text=It+jams", `class="message own"`)
+	eva.Open("report", "title=Scanner&text=It+jams", `class="message own"`)
 	o.WaitCommitted(t)
 	id := o.Services().RecordByNumber("INC-LYO-00001").ID.String()
 	page := "records/" + id
 	o.Comment(t, id, "replies", "Which tray?")
-	eva.open("tickets/inc-lyo-00001", "", "It jams", `class="message desk"`)
-	if forbidden := carl.open("tickets/INC-LYO-00001", "", "page does not exist"); forbidden != carl.open("tickets/INC-LYO-00099", "") {
+	eva.Open("tickets/inc-lyo-00001", "", "It jams", `class="message desk"`)
+	if forbidden := carl.Open("tickets/INC-LYO-00001", "", "page does not exist"); forbidden != carl.Open("tickets/INC-LYO-00099", "") {
 		t.Errorf("a forbidden number differs from an unknown one: %s", forbidden)
 	}
 	files := `="/portal/` + page + "/attachments/"
 	for range 2 {
-		seen := eva.upload(page, "tray [2].png", "image/png", pngSignature)
+		seen := eva.Upload(page, "tray [2].png", "image/png", pngSignature)
 		apptest.AssertContains(t, seen, `<a class="picture" href`+files, "<img src"+files, `alt="tray (2).png"`)
 	}
 	for name, media := range map[string]string{"drawing.svg": "image/svg+xml", "fake.jpg": "image/jpeg"} {
-		if seen := eva.upload(page, name, media, "<svg/>"); strings.Count(seen, "<img") != 1 || !strings.Contains(seen, name+"</a>") {
+		if seen := eva.Upload(page, name, media, "<svg/>"); strings.Count(seen, "<img") != 1 || !strings.Contains(seen, name+"</a>") {
 			t.Errorf("%s is not offered as a download: %s", name, seen)
 		}
 	}
-	apptest.AssertContains(t, eva.upload("report", "a.png", "image/png", pngSignature), "attach these files again: a.png")
-	eva.open(page+"/solved", "go", "could not close")
+	apptest.AssertContains(t, eva.Upload("report", "a.png", "image/png", pngSignature), "attach these files again: a.png")
+	eva.Open(page+"/solved", "go", "could not close")
 
 	o.Resolve(t, id, service)
-	apptest.AssertOmits(t, eva.open(page, "", "Yes, solved", "No, not solved"), "Submit rating")
-	carl.open(page+"/solved", "go", "page does not exist")
-	eva.open(page, "solved=no&text=", "Please tell us what is still not working", "Reopen ticket")
+	apptest.AssertOmits(t, eva.Open(page, "", "Yes, solved", "No, not solved"), "Submit rating")
+	carl.Open(page+"/solved", "go", "page does not exist")
+	eva.Open(page, "solved=no&text=", "Please tell us what is still not working", "Reopen ticket")
 	resolution := o.Desk().Records().Get(uuid.MustParse(id)).Text("resolution_text")
-	reopened := eva.open(page, "solved=no&text=Still+jams", "In progress")
+	reopened := eva.Open(page, "solved=no&text=Still+jams", "In progress")
 	if !regexp.MustCompile(`(?s)Which tray.*Earlier resolution.*` + resolution + `.*Still jams.*We have reopened`).MatchString(reopened) {
 		t.Errorf("the resolution, the reply and the confirmation are not in order: %s", reopened)
 	}
@@ -138,10 +88,10 @@ func TestARequesterReopensAndThenClosesTheirTicket(t *testing.T) {
 		"resolution_code": "solved", "resolution_text": "New roller",
 	}})
 	for range 2 {
-		eva.open(page+"/solved", "go", "We have closed your ticket", "Closed", "New roller", "Submit rating")
+		eva.Open(page+"/solved", "go", "We have closed your ticket", "Closed", "New roller", "Submit rating")
 	}
 	// The second ticket's receipt shows that the mails for the closure have been queued.
-	eva.open("report", "title=Another")
+	eva.Open("report", "title=Another")
 	var subjects string
 	for !strings.Contains(subjects, "Another") {
 		for _, sent := range o.Sent(t, o.CountDeliveries("sent")+o.CountDeliveries("dropped")+1) {
@@ -149,23 +99,23 @@ func TestARequesterReopensAndThenClosesTheirTicket(t *testing.T) {
 		}
 	}
 	apptest.AssertOmits(t, subjects, "Please rate")
-	eva.open("tickets/INC-LYO-00001?rating=4", "", `value="4" required checked`)
-	apptest.AssertOmits(t, eva.open(page+"/survey", "mark=5", "Thank you for your rating", "5 out of 5: Very satisfied"), "Submit rating")
+	eva.Open("tickets/INC-LYO-00001?rating=4", "", `value="4" required checked`)
+	apptest.AssertOmits(t, eva.Open(page+"/survey", "mark=5", "Thank you for your rating", "5 out of 5: Very satisfied"), "Submit rating")
 }
 
 func TestATicketLinkSurvivesSigningInWithAnotherBrowser(t *testing.T) {
-	o, signIn := newPortalSite(t)
-	signIn("eva@k.example").open("report", "title=Scanner&text=It+jams")
+	o, signIn := portaltest.NewSite(t)
+	signIn("eva@k.example").Open("report", "title=Scanner&text=It+jams")
 	o.Sent(t, 1)
-	browser := servePortal(t, o.App)
+	browser := portaltest.Serve(t, o.App)
 	first := browser()
-	first.open("tickets/INC-LYO-00001", "", "Send sign-in link")
-	first.open("sign-in/mail", "email=eva@k.example")
-	browser().open(regexp.MustCompile(`sign-in/link/\w+`).FindString(o.SMTP.Take(t)[0].Text), "go", "It jams")
+	first.Open("tickets/INC-LYO-00001", "", "Send sign-in link")
+	first.Open("sign-in/mail", "email=eva@k.example")
+	browser().Open(regexp.MustCompile(`sign-in/link/\w+`).FindString(o.SMTP.Take(t)[0].Text), "go", "It jams")
 }
 
 func TestThePortalFindsOnlyWhatTheVisitorMayRead(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	o.Create(t, "person", apptest.Fields{"title": "Guest", "email": "guest@elsewhere.example"})
 	for title, shown := range map[string]bool{"Laptop does not start": true, "Laptop firmware SECRET": false} {
 		o.Transition(t, o.Create(t, "article", apptest.Fields{"title": title, "body": "Hold the button.", "in_portal": shown}), "published")
@@ -180,18 +130,18 @@ func TestThePortalFindsOnlyWhatTheVisitorMayRead(t *testing.T) {
 	}
 	o.WaitCommitted(t)
 	eva, guest := signIn("eva@k.example"), signIn("guest@elsewhere.example")
-	apptest.AssertOmits(t, eva.open("search?q=laptop", "", "Laptop does not start", "Request a laptop", "2 results"), "SECRET", "Catering")
-	apptest.AssertOmits(t, eva.open("suggestions", "title=my+laptop+is+dead", "Laptop does not start", "1 suggested article"), "SECRET")
-	eva.open("order", "", "Workplace", "icons.svg#laptop", "Other services", "icons.svg#building")
-	apptest.AssertOmits(t, eva.open("order?category=Workplace", "", "Computers"), "Catering")
-	for _, outsider := range []*visitor{guest, servePortal(t, o.App)()} {
-		apptest.AssertOmits(t, outsider.open("suggestions", "title=laptop")+outsider.open("search?q=start", "")+
-			outsider.open("report?title=laptop", ""), "does not start")
+	apptest.AssertOmits(t, eva.Open("search?q=laptop", "", "Laptop does not start", "Request a laptop", "2 results"), "SECRET", "Catering")
+	apptest.AssertOmits(t, eva.Open("suggestions", "title=my+laptop+is+dead", "Laptop does not start", "1 suggested article"), "SECRET")
+	eva.Open("order", "", "Workplace", "icons.svg#laptop", "Other services", "icons.svg#building")
+	apptest.AssertOmits(t, eva.Open("order?category=Workplace", "", "Computers"), "Catering")
+	for _, outsider := range []*portaltest.Visitor{guest, portaltest.Serve(t, o.App)()} {
+		apptest.AssertOmits(t, outsider.Open("suggestions", "title=laptop")+outsider.Open("search?q=start", "")+
+			outsider.Open("report?title=laptop", ""), "does not start")
 	}
 }
 
 func TestAnApproverSeesTheWindowRiskAndPlansOfAChange(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	o.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example", "roles": []string{"service-manager"}})
 	start := time.Date(2040, 1, 12, 18, 0, 0, 0, o.Services().Zone())
 	id := o.Create(t, "change", apptest.Fields{
@@ -201,23 +151,23 @@ func TestAnApproverSeesTheWindowRiskAndPlansOfAChange(t *testing.T) {
 	})
 	o.Comment(t, id, "notes", "SECRET")
 	eva, page := signIn("eva@k.example"), "records/"+id
-	eva.open(page, "", "page does not exist")
+	eva.Open(page, "", "page does not exist")
 	o.Transition(t, id, "assess", "authorize")
 	o.Settle(t)
-	eva.open("", "", "Awaiting your approval", "New firmware")
-	seen := eva.open(page, "", "12 Jan 2040 18:00", "12 Jan 2040 19:00", ">High<", "Telephony", "Load the old one")
+	eva.Open("", "", "Awaiting your approval", "New firmware")
+	seen := eva.Open(page, "", "12 Jan 2040 18:00", "12 Jan 2040 19:00", ">High<", "Telephony", "Load the old one")
 	apptest.AssertOmits(t, seen, "SECRET")
-	vote := "round=" + hiddenValue(t, seen, "round") + "&vote="
-	if seen := eva.open(page+"/vote", vote+"no"); strings.Index(seen, "Enter a reason") < strings.Index(seen, `name="reason"`) {
+	vote := "round=" + portaltest.HiddenValue(t, seen, "round") + "&vote="
+	if seen := eva.Open(page+"/vote", vote+"no"); strings.Index(seen, "Enter a reason") < strings.Index(seen, `name="reason"`) {
 		t.Errorf("the error is not below its field: %s", seen)
 	}
-	eva.open(page+"/vote", "", "Your decision", "Waiting for")
-	eva.open(page+"/vote", vote+"yes&reason=Well+planned", "We have recorded your approval", "<b>Approved</b> · ", "Well planned")
-	eva.open(page+"/vote", vote+"yes", "no longer awaits your decision")
+	eva.Open(page+"/vote", "", "Your decision", "Waiting for")
+	eva.Open(page+"/vote", vote+"yes&reason=Well+planned", "We have recorded your approval", "<b>Approved</b> · ", "Well planned")
+	eva.Open(page+"/vote", vote+"yes", "no longer awaits your decision")
 }
 
 func TestStaffAreAskedToAcknowledgeAPolicyInThePortal(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	team := o.Create(t, "team", apptest.Fields{"title": "Billing"})
 	o.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example", "team": team})
 	carlID := o.Create(t, "person", apptest.Fields{"title": "Carl", "email": "carl@k.example"})
@@ -228,20 +178,20 @@ func TestStaffAreAskedToAcknowledgeAPolicyInThePortal(t *testing.T) {
 		o.Edit(t, id, apptest.Fields{"op": "text", "field": "policy_text", "value": text})
 		apptest.Post[any](t, o.App, "/policies/"+id+"/versions", nil)
 	}
-	eva.open(page, "", "page does not exist")
+	eva.Open(page, "", "page does not exist")
 	publish("Twelve letters")
-	apptest.AssertContains(t, mailsTo(o.Sent(t, 1), "eva@k.example"), "Passwords", "https://help.example/portal/"+page)
-	eva.open("", "", "Policies to acknowledge", "Passwords")
-	carl.open(page, "", "page does not exist")
-	first := hiddenValue(t, eva.open(page, "", "Twelve letters"), "version")
+	apptest.AssertContains(t, mailtest.MailsTo(o.Sent(t, 1), "eva@k.example"), "Passwords", "https://help.example/portal/"+page)
+	eva.Open("", "", "Policies to acknowledge", "Passwords")
+	carl.Open(page, "", "page does not exist")
+	first := portaltest.HiddenValue(t, eva.Open(page, "", "Twelve letters"), "version")
 
 	publish("Sixteen letters")
 	o.Edit(t, id, apptest.Fields{"op": "text", "field": "policy_text", "value": "SECRET draft"})
 	o.Sent(t, 2)
-	again := eva.open(page, "version="+first, "A new version", "Sixteen letters")
+	again := eva.Open(page, "version="+first, "A new version", "Sixteen letters")
 	apptest.AssertOmits(t, again, "SECRET")
-	eva.open(page, "version="+hiddenValue(t, again, "version"), "We have recorded your acknowledgement")
-	apptest.AssertOmits(t, eva.open("", ""), "Policies to acknowledge")
+	eva.Open(page, "version="+portaltest.HiddenValue(t, again, "version"), "We have recorded your acknowledgement")
+	apptest.AssertOmits(t, eva.Open("", ""), "Policies to acknowledge")
 	o.WaitCommitted(t)
 	readers := apptest.Get[governanceservice.PolicyView](t, o.App, "/policies/"+id).Readers
 	if len(readers) != 1 || readers[0].Name != "Eva" || readers[0].At.IsZero() {
@@ -249,17 +199,17 @@ func TestStaffAreAskedToAcknowledgeAPolicyInThePortal(t *testing.T) {
 	}
 
 	o.Set(t, carlID, "team", team)
-	if mails := o.Sent(t, 3); len(mails) != 1 || !strings.Contains(mailsTo(mails, "carl@k.example"), page) {
+	if mails := o.Sent(t, 3); len(mails) != 1 || !strings.Contains(mailtest.MailsTo(mails, "carl@k.example"), page) {
 		t.Errorf("a new member of the team caused %d mails", len(mails))
 	}
 }
 
 func TestThePortalClosesTicketsAndRecordsAcknowledgementsWithoutQuorum(t *testing.T) {
 	first, second := apptest.NewNodePair(t)
-	integrationtest.Connect(t, first, "portal", apptest.Fields{"portal_directory": connectDirectory(t, first, 2)})
-	browser := servePortal(t, first)()
-	browser.open("sign-in/directory", "login=user1&password="+remotetest.Password, "User 1")
-	browser.open("report", "title=Scanner")
+	connectiontest.Connect(t, first, "portal", apptest.Fields{"portal_directory": directorytest.ConnectDirectory(t, first, 2)})
+	browser := portaltest.Serve(t, first)()
+	browser.Open("sign-in/directory", "login=user1&password="+remotetest.Password, "User 1")
+	browser.Open("report", "title=Scanner")
 	first.WaitCommitted(t)
 	incident := first.Services().RecordByNumber("INC-LYO-00001")
 	first.Resolve(t, incident.ID.String(), first.Create(t, "service", apptest.Fields{"title": "Scanning"}))
@@ -272,16 +222,16 @@ func TestThePortalClosesTicketsAndRecordsAcknowledgementsWithoutQuorum(t *testin
 	first.Stop(t)
 	second.AwaitLists(t.Context())
 
-	browser = servePortal(t, second)()
-	browser.open("sign-in/directory", "login=user1&password="+remotetest.Password, "Policies to acknowledge")
-	browser.open("records/"+incident.ID.String()+"/solved", "go", "We have closed your ticket", "Submit rating")
-	browser.open("policies/"+policy, "version="+hiddenValue(t, browser.open("policies/"+policy, ""), "version"), "Acknowledged")
+	browser = portaltest.Serve(t, second)()
+	browser.Open("sign-in/directory", "login=user1&password="+remotetest.Password, "Policies to acknowledge")
+	browser.Open("records/"+incident.ID.String()+"/solved", "go", "We have closed your ticket", "Submit rating")
+	browser.Open("policies/"+policy, "version="+portaltest.HiddenValue(t, browser.Open("policies/"+policy, ""), "version"), "Acknowledged")
 }
 
 func TestThePortalShowsAReplyThatIsAlsoTheResolutionOnce(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	eva := signIn("eva@k.example")
-	eva.open("report", "title=Scanner&text=It+jams")
+	eva.Open("report", "title=Scanner&text=It+jams")
 	o.WaitCommitted(t)
 	id := o.Services().RecordByNumber("INC-LYO-00001").ID.String()
 	o.Comment(t, id, "replies", "New roller")
@@ -289,8 +239,8 @@ func TestThePortalShowsAReplyThatIsAlsoTheResolutionOnce(t *testing.T) {
 		"resolution_code": "solved", "resolution_text": "New roller", "service": o.CreateLiveService(t, "Scanning"),
 	}})
 	o.WaitCommitted(t)
-	resolved := eva.open("records/"+id, "", "Yes, solved")
-	reopened := eva.open("records/"+id, "solved=no&text=Still+jams", "Earlier resolution")
+	resolved := eva.Open("records/"+id, "", "Yes, solved")
+	reopened := eva.Open("records/"+id, "solved=no&text=Still+jams", "Earlier resolution")
 	for _, page := range []string{resolved, reopened} {
 		if strings.Count(page, "New roller") != 1 {
 			t.Errorf("want the answer once in %s", page)
@@ -299,16 +249,16 @@ func TestThePortalShowsAReplyThatIsAlsoTheResolutionOnce(t *testing.T) {
 }
 
 func TestThePortalTranslatesStarterForms(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	service := o.CreateLiveService(t, "Computers")
 	o.WaitCommitted(t)
 	eva := signIn("eva@k.example")
-	eva.open("order?language=de", "", "Laptop anfordern")
-	eva.open("order/"+service+"/laptop?language=de", "", "Laptop anfordern", "Grund der Anfrage", "Ersatzgerät")
+	eva.Open("order?language=de", "", "Laptop anfordern")
+	eva.Open("order/"+service+"/laptop?language=de", "", "Laptop anfordern", "Grund der Anfrage", "Ersatzgerät")
 }
 
 func TestABackdatedSiteDoesNotBecomeTheDefaultSite(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	draft, id, err := o.Desk().CreationDraft(o.Actor(), desk.Creation{
 		Kind: "site", Fields: map[string]record.Value{"title": record.Text("Berlin"), "code": record.Text("BER")},
 	})
@@ -325,5 +275,5 @@ func TestABackdatedSiteDoesNotBecomeTheDefaultSite(t *testing.T) {
 	if o.Desk().Records().Find("site", nil)[0].ID != id {
 		t.Fatal("the new site is not backdated")
 	}
-	signIn("eva@k.example").open("report", "title=Scanner", "INC-LYO-")
+	signIn("eva@k.example").Open("report", "title=Scanner", "INC-LYO-")
 }

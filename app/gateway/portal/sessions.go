@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 )
 
 // session returns the person of the request's session, and the id of the record whose existence ends it. Both are zero without a valid

@@ -1,4 +1,4 @@
-package module_test
+package portal_test
 
 import (
 	"net/url"
@@ -6,29 +6,31 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/app/gateway/portal/portaltest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 )
 
 func TestPortalSignOutEndsCopiedCookiesAndCorrectSignInsAreNotLimited(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	o.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example"})
-	integrationtest.Connect(t, o.App, "portal", apptest.Fields{})
+	connectiontest.Connect(t, o.App, "portal", apptest.Fields{})
 	o.WaitCommitted(t)
 	o.AwaitLists(t.Context())
-	browser := servePortal(t, o.App)
-	var guest, elsewhere *visitor
+	browser := portaltest.Serve(t, o.App)
+	var guest, elsewhere *portaltest.Visitor
 	for range 7 {
 		guest, elsewhere = browser(), guest
-		guest.open("sign-in/mail", "email=eva@k.example", "If your address is registered")
+		guest.Open("sign-in/mail", "email=eva@k.example", "If your address is registered")
 		for _, sent := range o.SMTP.Take(t) {
-			guest.open(regexp.MustCompile(`sign-in/link/\w+`).FindString(sent.Text), "go", "Eva")
+			guest.Open(regexp.MustCompile(`sign-in/link/\w+`).FindString(sent.Text), "go", "Eva")
 		}
 	}
-	copied := servePortal(t, o.App)() // this portal shares only the store with the first
-	address, _ := url.Parse(guest.address)
+	copied := portaltest.Serve(t, o.App)() // this portal shares only the store with the first
+	address, _ := url.Parse(guest.Address)
 	copied.Jar.SetCookies(address, guest.Jar.Cookies(address))
-	copied.open("tickets", "", "No tickets yet")
-	guest.open("sign-out", "go", "Send sign-in link")
-	copied.open("tickets", "", "Send sign-in link")
-	elsewhere.open("tickets", "", "No tickets yet")
+	copied.Open("tickets", "", "No tickets yet")
+	guest.Open("sign-out", "go", "Send sign-in link")
+	copied.Open("tickets", "", "Send sign-in link")
+	elsewhere.Open("tickets", "", "No tickets yet")
 }

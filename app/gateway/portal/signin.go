@@ -14,9 +14,11 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/maillayout"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/mailcontent"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/mail/mailcontent"
 	"holdfast/backend/itsm/people"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -31,17 +33,17 @@ type signInLink struct {
 
 // mailbox returns the oldest active mailbox that can send, or nil.
 func (v *visit) mailbox() *record.State {
-	return integrationservice.SendingMailbox(v.services.Desk.CommittedRecords())
+	return connectionservice.SendingMailbox(v.services.Desk.CommittedRecords())
 }
 
 // canMailLinks reports whether sign-in by mailed link is enabled and a mailbox can send it.
 func (v *visit) canMailLinks() bool {
-	return !v.settings.Shown(connection.FieldNoLinks).AsFlag() && v.mailbox() != nil
+	return !v.settings.Shown(access.FieldNoLinks).AsFlag() && v.mailbox() != nil
 }
 
 // directory returns the connection record of the LDAP directory against which the portal checks passwords, or nil.
 func (v *visit) directory() *record.State {
-	return v.services.Desk.CommittedRecords().Get(v.settings.Ref(connection.FieldDirectory))
+	return v.services.Desk.CommittedRecords().Get(v.settings.Ref(access.FieldDirectory))
 }
 
 // requireSignIn redirects to the sign-in page, and remembers the requested page in a cookie. After a form, that page says that nothing was
@@ -60,7 +62,7 @@ func (v *visit) requireSignIn() error {
 func (v *visit) signInPage() error {
 	methods := struct{ Mail, Directory, Provider, Agents bool }{
 		v.canMailLinks(), connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != "",
-		integrationservice.ActiveBrowserAccess(v.services.Desk.CommittedRecords()) != nil,
+		accessservice.ActiveBrowserAccess(v.services.Desk.CommittedRecords()) != nil,
 	}
 	return v.render("sign-in", v.Localize(i18n.T("portal.signIn", "Sign in")), methods)
 }
@@ -73,7 +75,7 @@ func (v *visit) rejectSignIn(reason i18n.Text) error {
 
 // visitorAddress returns the visitor's IP address. The proxies of browser access count even while that is paused.
 func (v *visit) visitorAddress() string {
-	return signin.VisitorAddress(v.r, integrationservice.ConfiguredBrowserAccess(v.node.Services.Desk.CommittedRecords()))
+	return signin.VisitorAddress(v.r, accessservice.ConfiguredBrowserAccess(v.node.Services.Desk.CommittedRecords()))
 }
 
 // allowSignInAttempt counts a sign-in attempt and reports whether it is within the rate limits. If not, it sets v.ErrorMessage.
@@ -116,7 +118,7 @@ func (v *visit) sendLink(address string) error {
 	if err != nil {
 		return err
 	}
-	mailbox := integrationservice.SignInMailbox(v.node.Services.Desk.CommittedRecords(), v.settings, book.ByAddress(address))
+	mailbox := accessservice.SignInMailbox(v.node.Services.Desk.CommittedRecords(), v.settings, book.ByAddress(address))
 	if mailbox == nil {
 		return v.withholdLink(address)
 	}
@@ -223,7 +225,7 @@ func (v *visit) startSession(user mail.Address, field, account string) error {
 	if field == identity.FieldDirectoryID {
 		vouchers = append(vouchers, v.directory())
 	}
-	if !integrationservice.MaySignIn(v.node.Services.Desk.CommittedRecords(), person, vouchers...) {
+	if !accessservice.MaySignIn(v.node.Services.Desk.CommittedRecords(), person, vouchers...) {
 		return v.rejectSignIn(signin.Unconfirmed)
 	}
 	fields := map[string]record.Value{}
@@ -242,7 +244,7 @@ func (v *visit) startSession(user mail.Address, field, account string) error {
 		return err
 	}
 	v.setSignedCookie(returnCookie, "", 0)
-	return v.redirect(strings.TrimPrefix(cmp.Or(v.returnPage, v.signedCookie(returnCookie)), connection.PortalPath))
+	return v.redirect(strings.TrimPrefix(cmp.Or(v.returnPage, v.signedCookie(returnCookie)), access.PortalPath))
 }
 
 // signOut ends the session, deletes its cookie and redirects to the sign-in page.

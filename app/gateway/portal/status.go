@@ -18,8 +18,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/atom"
+	"holdfast/backend/itsm/connection"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/site"
 )

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/gateway/htmlpage"
 	"holdfast/backend/format/branding"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 )
 
 // The backgrounds with the least contrast to an accent in each colour scheme. No background in frontend/portal/styles has less.
@@ -17,7 +17,7 @@ var (
 
 // Brand returns the organisation's name, colour and logo.
 func (v *visit) Brand() branding.Branding {
-	return integrationservice.Branding(v.services.Config.Published().Configuration(), v.records)
+	return mailservice.Branding(v.services.Config.Published().Configuration(), v.records)
 }
 
 // themeStylesheet serves the organisation's colour as a style sheet.

@@ -7,15 +7,15 @@ import (
 	"mime/multipart"
 	"net/http"
 
+	"holdfast/app/gateway/signin"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/itsm/integration/connector"
 )
 
 // sniffBytes is how much of a file http.DetectContentType looks at.
 const sniffBytes = 512
 
 // storeUpload stores a file that was sent with a form. One that only claims to be a picture becomes a download.
-func storeUpload(ctx context.Context, node *connector.Connector, sent *multipart.FileHeader) (attachment.File, error) {
+func storeUpload(ctx context.Context, node *signin.Node, sent *multipart.FileHeader) (attachment.File, error) {
 	opened, err := sent.Open()
 	if err != nil {
 		return attachment.File{}, err

@@ -16,6 +16,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/gateway/htmlpage"
+	"holdfast/app/gateway/signin"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -25,8 +26,8 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -37,7 +38,7 @@ type visit struct {
 	portal   *portal
 	w        http.ResponseWriter
 	r        *http.Request
-	node     *connector.Connector
+	node     *signin.Node
 	services *site.Services
 	records  *desk.RecordCache
 	settings *record.State // the portal's connection record
@@ -67,7 +68,7 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	committed := node.Services.Desk.CommittedRecords()
 	v := &visit{
 		portal: p, w: w, r: r, node: node, services: node.Services, records: node.Services.Desk.Records(),
-		settings: connector.ActivePortal(committed),
+		settings: accessservice.ActivePortal(committed),
 	}
 	if v.settings == nil {
 		return nil, fault.New(
@@ -167,18 +168,18 @@ const scriptHeader = "Portal-Script"
 // redirect responds with a 303 redirect to a page below the portal's path, or names that page to the script. It always returns nil.
 func (v *visit) redirect(page string) error {
 	if v.r.Header.Get(scriptHeader) != "" {
-		v.w.Header().Set("Location", connection.PortalPath+page)
+		v.w.Header().Set("Location", access.PortalPath+page)
 		v.w.WriteHeader(http.StatusNoContent)
 		return nil
 	}
-	http.Redirect(v.w, v.r, connection.PortalPath+page, http.StatusSeeOther)
+	http.Redirect(v.w, v.r, access.PortalPath+page, http.StatusSeeOther)
 	return nil
 }
 
 // baseURL returns the portal's address. It never comes from the request, because an attacker could then make a sign-in link point to
 // their own server.
 func (v *visit) baseURL() string {
-	return cmp.Or(connection.PortalAddress(v.settings), v.portal.Address)
+	return cmp.Or(access.PortalAddress(v.settings), v.portal.Address)
 }
 
 // requestedRecord returns the record whose id is in the URL, or nil if it does not exist or is archived.
@@ -200,7 +201,7 @@ func (v *visit) zone() *time.Location { return v.services.ZoneOfSite(v.site()) }
 
 // isOwnDomain reports whether an address is in one of the organisation's mail domains.
 func (v *visit) isOwnDomain(address string) bool {
-	return slices.ContainsFunc(v.settings.Texts(connection.FieldDomains), func(domain string) bool {
+	return slices.ContainsFunc(v.settings.Texts(access.FieldDomains), func(domain string) bool {
 		return mail.Domain(domain) == mail.Domain(address)
 	})
 }
@@ -231,8 +232,8 @@ func (v *visit) Welcome() template.HTML {
 
 // apiPaths rewrites the addresses of pictures, files and articles in rendered Markdown, so that they point to the portal.
 var apiPaths = strings.NewReplacer(
-	`src="`+web.Base+"/", `src="`+connection.PortalPath, `href="`+web.Base+"/records/", `href="`+connection.PortalPath+"records/",
-	`href="`+knowledge.AddressPrefix, `href="`+connection.PortalPath+"articles/",
+	`src="`+web.Base+"/", `src="`+access.PortalPath, `href="`+web.Base+"/records/", `href="`+access.PortalPath+"records/",
+	`href="`+knowledge.AddressPrefix, `href="`+access.PortalPath+"articles/",
 )
 
 // RenderMarkdown converts Markdown to safe HTML, with the addresses of attachments pointing to the portal. Each picture links to its

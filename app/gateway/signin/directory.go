@@ -6,7 +6,6 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connector"
 	"holdfast/backend/itsm/people"
 	"holdfast/backend/remote"
 )
@@ -27,9 +26,13 @@ var Unconfirmed = i18n.T(
 
 // CheckPassword returns the directory's entry for a user name and password, or nil and the message for the visitor.
 func CheckPassword(
-	ctx context.Context, node *connector.Connector, directory *record.State, login, password string,
+	ctx context.Context, node *Node, directory *record.State, login, password string,
 ) (entry *people.Entry, reason i18n.Text, err error) {
-	server, err := node.OpenDirectory(ctx, directory)
+	secret, err := node.Secret(directory)
+	if err != nil {
+		return nil, reason, err
+	}
+	server, err := remote.OpenDirectory(ctx, directory, secret)
 	if err != nil {
 		return nil, reason, err
 	}

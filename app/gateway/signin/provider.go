@@ -18,8 +18,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/remote"
 )
 
@@ -28,7 +27,7 @@ const clockSkewMax = 2 * time.Minute
 
 // Provider is the OpenID Connect provider that a connection record names.
 type Provider struct {
-	Node        *connector.Connector
+	Node        *Node
 	Settings    *record.State // has the issuer, the client id and the trusted certificate
 	RedirectURL string
 }

@@ -7,16 +7,16 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 )
 
 // VisitorAddress returns the IP address for which a request's attempts count. It follows X-Forwarded-For back only through the proxies
 // that the settings of browser access declare, because anybody else can invent that header. access may be nil.
-func VisitorAddress(r *http.Request, access *record.State) string {
+func VisitorAddress(r *http.Request, settings *record.State) string {
 	visitor := parseAddress(r.RemoteAddr)
 	for _, hop := range slices.Backward(strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")) {
 		forwarded := parseAddress(strings.TrimSpace(hop))
-		if access == nil || !connection.IsDeclaredProxy(access, visitor) || !forwarded.IsValid() {
+		if settings == nil || !access.IsDeclaredProxy(settings, visitor) || !forwarded.IsValid() {
 			break
 		}
 		visitor = forwarded

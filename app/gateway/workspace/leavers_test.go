@@ -12,8 +12,9 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection/overview"
 	"holdfast/backend/itsm/desktest"
-	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 	peopleservice "holdfast/backend/itsm/people/service"
@@ -26,7 +27,7 @@ func (s phoneSite) issueToken(issuer *apptest.App, title string) (id, secret str
 	id = s.add("script_token", apptest.Fields{
 		"title": title, "acts_as": s.agent, "token_rights": "read", "token_until": s.Clock.Now().AddDate(0, 1, 0).Format(time.RFC3339),
 	})
-	secret = apptest.Post[integrationservice.ConnectionSecret](s.t, issuer, "/connections/"+id+"/secret", apptest.Fields{"secret": ""}).Secret
+	secret = apptest.Post[overview.ConnectionSecret](s.t, issuer, "/connections/"+id+"/secret", apptest.Fields{"secret": ""}).Secret
 	s.sync()
 	return id, secret
 }
@@ -38,10 +39,10 @@ func (s phoneSite) expectToken(secret string, works bool) {
 	}
 }
 
-func (s phoneSite) leftBehind(about string, want int) []integrationservice.LeaverCredential {
+func (s phoneSite) leftBehind(about string, want int) []accessservice.LeaverCredential {
 	s.t.Helper()
 	s.sync()
-	all := apptest.Get[integrationservice.LeaverCredentials](s.t, s.App, "/leaver-credentials?about="+about).Credentials
+	all := apptest.Get[accessservice.LeaverCredentials](s.t, s.App, "/leaver-credentials?about="+about).Credentials
 	if len(all) != want {
 		s.t.Fatalf("want %d credentials, got %+v", want, all)
 	}
@@ -69,12 +70,12 @@ func TestALeaversUnusedCredentialsEndAndTheOthersAreAdoptedOrRevoked(t *testing.
 			_, unused := s.issueToken(issuer, "Spare")
 			s.expectToken(used, true)
 			pairing := func() string {
-				link := apptest.Post[integrationservice.PairingLink](t, issuer, "/people/"+s.agent+"/pairing-link", nil)
+				link := apptest.Post[accessservice.PairingLink](t, issuer, "/people/"+s.agent+"/pairing-link", nil)
 				return strings.TrimPrefix(link.URL, s.origin+"/phone/#/pair/")
 			}
 			s.browser().pair(pairing())
 			unpaired := pairing()
-			setup := apptest.Post[integrationservice.SetupLink](t, issuer, "/people/"+s.agent+"/setup-link", nil).URL
+			setup := apptest.Post[accessservice.SetupLink](t, issuer, "/people/"+s.agent+"/setup-link", nil).URL
 			source := s.add(alert.KindSource, apptest.Fields{"title": "Zabbix"})
 			intake := apptest.Post[monitoringservice.SourceToken](t, issuer, "/alert-sources/"+source+"/token", nil).Token
 			expectUnusedEnded := func() {

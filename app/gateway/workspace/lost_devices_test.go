@@ -18,9 +18,10 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection/overview"
 	"holdfast/backend/itsm/desktest"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 	"holdfast/backend/site"
@@ -73,12 +74,12 @@ func (s laptopSite) reinstate(device *apptest.App) {
 
 // setupPath returns the path of a new setup link.
 func (s laptopSite) setupPath(issuer *apptest.App, person string) string {
-	return strings.TrimPrefix(apptest.Post[integrationservice.SetupLink](s.t, issuer, "/people/"+person+"/setup-link", nil).URL, s.origin)
+	return strings.TrimPrefix(apptest.Post[accessservice.SetupLink](s.t, issuer, "/people/"+person+"/setup-link", nil).URL, s.origin)
 }
 
 // pairingLink returns the token of a new pairing link for the technician.
 func (s laptopSite) pairingLink(issuer *apptest.App) string {
-	link := apptest.Post[integrationservice.PairingLink](s.t, issuer, "/people/"+s.agent+"/pairing-link", nil)
+	link := apptest.Post[accessservice.PairingLink](s.t, issuer, "/people/"+s.agent+"/pairing-link", nil)
 	return strings.TrimPrefix(link.URL, s.origin+"/phone/#/pair/")
 }
 
@@ -96,7 +97,7 @@ func (s laptopSite) tokenFrom(issuer *apptest.App, title string) string {
 		"title": title, "acts_as": s.agent, "token_rights": "read", "token_until": s.Clock.Now().AddDate(0, 1, 0).Format(time.RFC3339),
 	})
 	defer s.share(issuer)
-	return apptest.Post[integrationservice.ConnectionSecret](s.t, issuer, "/connections/"+id+"/secret", apptest.Fields{"secret": ""}).Secret
+	return apptest.Post[overview.ConnectionSecret](s.t, issuer, "/connections/"+id+"/secret", apptest.Fields{"secret": ""}).Secret
 }
 
 // passkeyFrom returns a browser in which the administrator has signed in by creating a passkey with an issuer's setup link.
@@ -209,7 +210,7 @@ func TestWhatANodeIssuedWithoutNotingTheSignInIsRevokedWithAnyOfItsAuthorsMethod
 	issue := func(title string) string {
 		id, _ := s.issueToken(s.App, title)
 		token := s.Record(t, id)
-		secret := connection.FormatToken(token.ID, title)
+		secret := access.FormatToken(token.ID, title)
 		s.CommitMutations(t, token.ID, token.SetMutation(alert.FieldToken, alert.HashToken(secret)))
 		return secret
 	}
@@ -248,7 +249,7 @@ func TestInvitationsAndDevicesFromALostLaptopsPasskeyAreRevoked(t *testing.T) {
 	waittest.True(t, "the invited device to be revoked", func() bool { return isRevoked(invited) })
 
 	s.reinstate(invited)
-	if pending := integrationservice.LostDeviceRevocations(s.Desk().CommittedRecords()); isRevoked(invited) || isRevoked(colleague) ||
+	if pending := accessservice.LostDeviceRevocations(s.Desk().CommittedRecords()); isRevoked(invited) || isRevoked(colleague) ||
 		len(pending) > 0 {
 		t.Errorf("the reinstated device or the colleague's is revoked, or will be by %+v", pending)
 	}

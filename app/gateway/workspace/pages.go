@@ -13,8 +13,9 @@ import (
 
 	"holdfast/app/gateway/htmlpage"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
 )
 
 //go:embed pages.html
@@ -25,7 +26,7 @@ var pages = sync.OnceValue(func() *template.Template { return template.Must(temp
 // bodyBytesMax limits a form or a passkey's response.
 const bodyBytesMax = 64 << 10
 
-// signInRoutes returns the handler for everything below connection.SignInPath. A request's context must hold its visit.
+// signInRoutes returns the handler for everything below access.SignInPath. A request's context must hold its visit.
 func signInRoutes() http.Handler {
 	mux := http.NewServeMux()
 	for route, handle := range map[string]func(*visit) error{
@@ -37,7 +38,7 @@ func signInRoutes() http.Handler {
 		"GET session": (*visit).checkSession, "POST session": (*visit).checkSession, "POST sign-out": (*visit).signOut,
 		"GET static/{file}": (*visit).staticFile,
 	} {
-		mux.HandleFunc(strings.Replace(route, " ", " "+connection.SignInPath, 1), func(w http.ResponseWriter, r *http.Request) {
+		mux.HandleFunc(strings.Replace(route, " ", " "+access.SignInPath, 1), func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'")
 			w.Header().Set("X-Content-Type-Options", "nosniff")
 			w.Header().Set("Referrer-Policy", "same-origin")
@@ -95,7 +96,7 @@ func (v *visit) render(status int, name string, p page) error {
 	p.Locale, p.Path, p.Next, p.Login = v.locale, v.r.URL.Path, v.next(), v.r.PostFormValue("login")
 	p.Passkey = notAnIP != nil // browsers bind passkeys to host names only
 	p.Directory, p.Provider = connection.IsActive(v.directory()), v.settings.Text(connection.FieldIssuer) != ""
-	p.Portal = connector.ActivePortal(v.records) != nil
+	p.Portal = accessservice.ActivePortal(v.records) != nil
 	return htmlpage.Write(v.w, status, pages(), name, p)
 }
 

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 )
 
 var errPairingLinkInvalid = refusal{i18n.T(
@@ -34,16 +34,16 @@ type pairingResponse struct {
 func (v *visit) servePairing(step func(link *record.State, name string) error) error {
 	var request pairingRequest
 	switch {
-	case !connection.AllowsPhones(v.settings):
+	case !access.AllowsPhones(v.settings):
 		return errPhonesOff
 	case !v.workspace.limiter.AllowAddress(v.clientAddress(), v.now):
 		return errTooManyAttempts
 	case json.NewDecoder(http.MaxBytesReader(v.w, v.r.Body, bodyBytesMax)).Decode(&request) != nil:
 		return errPairingLinkInvalid
 	}
-	link := v.committedLink(request.Token, connection.OpensPairingLink)
+	link := v.committedLink(request.Token, access.OpensPairingLink)
 	if link == nil {
-		err := v.confirmPairing(connection.TokenRecord(request.Token))
+		err := v.confirmPairing(access.TokenRecord(request.Token))
 		if err == nil {
 			v.workspace.limiter.RefundAddress(v.clientAddress())
 		}
@@ -51,7 +51,7 @@ func (v *visit) servePairing(step func(link *record.State, name string) error) e
 	}
 	v.workspace.limiter.RefundAddress(v.clientAddress())
 	switch person := link.Ref(identity.FieldPerson); {
-	case !integrationservice.MayUseBrowser(v.records.Desk(), v.records.Get(person)):
+	case !accessservice.MayUseBrowser(v.records.Desk(), v.records.Get(person)):
 		return errNoRole
 	case v.holdsOthersWork(person):
 		return refusal{i18n.T(
@@ -67,8 +67,8 @@ func (v *visit) startPairing(link *record.State, _ string) error {
 	if phone, secret := v.phone(); phone != nil {
 		v.setCookieFor(phoneCookie, secret, phoneCookieLifetime) // it stays valid if this pairing is abandoned
 	}
-	if connection.TokenRecord(v.cookie(pairingCookie)) != link.ID {
-		v.setCookieFor(pairingCookie, connection.FormatToken(link.ID, rand.Text()), phoneCookieLifetime)
+	if access.TokenRecord(v.cookie(pairingCookie)) != link.ID {
+		v.setCookieFor(pairingCookie, access.FormatToken(link.ID, rand.Text()), phoneCookieLifetime)
 	}
 	person := v.records.Get(link.Ref(identity.FieldPerson))
 	v.writeJSON(http.StatusOK, "application/json", pairingResponse{Person: person.Text(identity.FieldTitle)})
@@ -78,21 +78,21 @@ func (v *visit) startPairing(link *record.State, _ string) error {
 // finishPairing turns the link into a phone and, in the same edit, retires the record of the phone's earlier pairing.
 func (v *visit) finishPairing(link *record.State, name string) error {
 	secret := v.cookie(pairingCookie)
-	if connection.TokenRecord(secret) != link.ID {
+	if access.TokenRecord(secret) != link.ID {
 		return refusal{i18n.T("workspace.pairingNeedsCookies", "Allow cookies for this website, and open the pairing link again.")}
 	}
 	if name = shortenName(name); name == "" {
 		return refusal{i18n.T("workspace.pairingNeedsName", "Enter a name for this phone.")}
 	}
-	mutations := credentialMutations(link, connection.MethodPhone, name, connection.HashPhoneSecret(secret))
-	if earlier, _ := v.phone(); earlier != nil && !connection.IsRevoked(earlier) {
+	mutations := credentialMutations(link, access.MethodPhone, name, access.HashPhoneSecret(secret))
+	if earlier, _ := v.phone(); earlier != nil && !access.IsRevoked(earlier) {
 		// Without its credential, the earlier secret is unknown instead of revoked, so a request that still carries it wipes nothing.
-		mutations = append(mutations, earlier.SetMutation(connection.FieldCredential, nil), archiveMutation(earlier))
+		mutations = append(mutations, earlier.SetMutation(access.FieldCredential, nil), archiveMutation(earlier))
 	}
 	if err := v.save(desk.SystemDraft(link.Space, desk.ActionUpsert, mutations)); err != nil {
 		return err
 	}
-	if connection.IsOpenLink(v.records.Get(link.ID), v.now) {
+	if access.IsOpenLink(v.records.Get(link.ID), v.now) {
 		return refusal{i18n.T("workspace.pairingNotCommitted", "The sync nodes have not confirmed the pairing yet. Try again shortly.")}
 	}
 	return v.confirmPairing(link.ID)

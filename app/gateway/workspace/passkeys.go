@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 )
 
 var errPasskeyRefused = refusal{i18n.T(
@@ -54,10 +54,10 @@ type storedPasskey struct {
 // passkeysOf reads a person's passkeys.
 func (v *visit) passkeysOf(person *record.State) *passkeyOwner {
 	owner := &passkeyOwner{person: person}
-	for _, method := range integrationservice.FindSignInMethods(v.records, person.ID) {
+	for _, method := range accessservice.FindSignInMethods(v.records, person.ID) {
 		var stored storedPasskey
-		if method.Text(connection.FieldMethodType) != connection.MethodPasskey ||
-			json.Unmarshal([]byte(method.Text(connection.FieldCredential)), &stored) != nil {
+		if method.Text(access.FieldMethodType) != access.MethodPasskey ||
+			json.Unmarshal([]byte(method.Text(access.FieldCredential)), &stored) != nil {
 			continue
 		}
 		owner.methods = append(owner.methods, method.ID)
@@ -162,7 +162,7 @@ func (v *visit) finishRegistration() error {
 	if err != nil {
 		return err
 	}
-	method, err := v.useLink(token, connection.MethodPasskey, shortenName(v.r.URL.Query().Get("name")), string(stored))
+	method, err := v.useLink(token, access.MethodPasskey, shortenName(v.r.URL.Query().Get("name")), string(stored))
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"holdfast/app/desktop/browser"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 )
 
 // phoneMediaTypes does not rely on the operating system's table, which may lack these or have wrong ones.
@@ -22,9 +22,9 @@ var phoneMediaTypes = map[string]string{
 // servePhoneFile serves the code of the phone app, which is public. Unlike http.FileServer, it does not redirect index.html, which the
 // service worker stores under that name.
 func (v *visit) servePhoneFile() {
-	name, hasSlash := strings.CutPrefix(v.r.URL.Path, connection.PhonePath)
+	name, hasSlash := strings.CutPrefix(v.r.URL.Path, access.PhonePath)
 	if !hasSlash {
-		v.redirect(connection.PhonePath)
+		v.redirect(access.PhonePath)
 		return
 	}
 	name = cmp.Or(name, "index.html")

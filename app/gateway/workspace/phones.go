@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -73,7 +73,7 @@ func (v *visit) routePhone() error {
 		return v.deleteRevokedCookies()
 	case isBelow(v.r, phoneAPIPath):
 		return v.servePhoneAPI()
-	case !connection.AllowsPhones(v.settings):
+	case !access.AllowsPhones(v.settings):
 		return errPhonesOff
 	}
 	v.servePhoneFile()
@@ -96,7 +96,7 @@ func (v *visit) failPhone(err error) {
 func (v *visit) phone() (phone *record.State, secret string) {
 	for _, name := range []string{pairingCookie, phoneCookie} {
 		secret = v.cookie(name)
-		if phone = v.records.Get(connection.TokenRecord(secret)); connection.IsSecretOf(secret, phone) {
+		if phone = v.records.Get(access.TokenRecord(secret)); access.IsSecretOf(secret, phone) {
 			return phone, secret
 		}
 	}
@@ -117,7 +117,7 @@ func (v *visit) servePhoneAPI() error {
 	}
 	web.ServeAs(v.workspace.Operations, site.Principal{
 		Person: phone.Ref(identity.FieldPerson), Channel: site.Phone, Phone: phone.ID,
-		Scope: &site.Scope{Restricted: v.settings.Shown(connection.FieldPhoneRestricted).AsFlag()},
+		Scope: &site.Scope{Restricted: v.settings.Shown(access.FieldPhoneRestricted).AsFlag()},
 	}).ServeHTTP(v.w, v.r)
 	return nil
 }
@@ -129,10 +129,10 @@ func (v *visit) checkPhone(phone *record.State) error {
 	if phone != nil {
 		person = v.records.Get(phone.Ref(identity.FieldPerson))
 	}
-	switch stemsFromLostDevice := integrationservice.StemsFromLostDevice(v.records, phone); {
+	switch stemsFromLostDevice := accessservice.StemsFromLostDevice(v.records, phone); {
 	case v.records.Err() != nil:
 		return v.records.Err()
-	case phone != nil && connection.IsRevoked(phone):
+	case phone != nil && access.IsRevoked(phone):
 		return errPhoneRevoked
 	case stemsFromLostDevice, person != nil && !identity.IsActive(person):
 		// Otherwise, the wiped phone would keep its cookie, and reactivating the person would let it download everything again.
@@ -140,11 +140,11 @@ func (v *visit) checkPhone(phone *record.State) error {
 			v.node.Log.Warn("the revocation of a phone could not be saved", "error", err)
 		}
 		return errPhoneRevoked
-	case !connection.AllowsPhones(v.settings):
+	case !access.AllowsPhones(v.settings):
 		return errPhonesOff
-	case person == nil, v.holdsOthersWork(person.ID), !v.now.Before(connection.PhoneExpiry(v.settings, phone)):
+	case person == nil, v.holdsOthersWork(person.ID), !v.now.Before(access.PhoneExpiry(v.settings, phone)):
 		return errNotPaired
-	case !integrationservice.MayUseBrowser(v.records.Desk(), person):
+	case !accessservice.MayUseBrowser(v.records.Desk(), person):
 		return phoneRefusal{http.StatusServiceUnavailable, "no_role", errNoRole.message}
 	}
 	return nil
@@ -153,7 +153,7 @@ func (v *visit) checkPhone(phone *record.State) error {
 // revoke archives a phone's record, unless an edit that does so is already saved.
 func (v *visit) revoke(phone *record.State) error {
 	records := v.records.Desk().Records()
-	if phone = records.Get(phone.ID); phone == nil || connection.IsRevoked(phone) {
+	if phone = records.Get(phone.ID); phone == nil || access.IsRevoked(phone) {
 		return records.Err()
 	}
 	return v.save(desk.SystemDraft(phone.Space, desk.ActionUpsert, []record.Mutation{archiveMutation(phone)}))
@@ -165,7 +165,7 @@ func (v *visit) deleteRevokedCookies() error {
 	records := v.records.Desk().Records() // the revocation of a deactivated person's phone may still be tentative
 	for _, name := range []string{pairingCookie, phoneCookie} {
 		secret := v.cookie(name)
-		if phone := records.Get(connection.TokenRecord(secret)); connection.IsSecretOf(secret, phone) && connection.IsRevoked(phone) {
+		if phone := records.Get(access.TokenRecord(secret)); access.IsSecretOf(secret, phone) && access.IsRevoked(phone) {
 			v.setCookie(name, "")
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/site"
 )
 
@@ -44,7 +44,7 @@ func allowPhones(s *testSite) phoneSite {
 
 // pairingToken creates a pairing link for a person and returns its token.
 func (s phoneSite) pairingToken(person string) string {
-	link := apptest.Post[integrationservice.PairingLink](s.t, s.InBrowser(person), "/people/"+person+"/pairing-link", nil)
+	link := apptest.Post[accessservice.PairingLink](s.t, s.InBrowser(person), "/people/"+person+"/pairing-link", nil)
 	return strings.TrimPrefix(link.URL, s.origin+"/phone/#/pair/")
 }
 
@@ -63,15 +63,15 @@ func (b *browser) pair(token string) *http.Cookie {
 func (s phoneSite) pairedPhone() (*browser, string) {
 	s.t.Helper()
 	b := s.browser()
-	return b, connection.TokenRecord(b.pair(s.pairingToken(s.agent)).Value).String()
+	return b, access.TokenRecord(b.pair(s.pairingToken(s.agent)).Value).String()
 }
 
 // expectPhones checks how many phones are listed, and how many of the technician's are active.
 func (s phoneSite) expectPhones(listed, active int) {
 	s.t.Helper()
 	s.sync()
-	all := apptest.Get[integrationservice.PairedPhones](s.t, s.App, "/phones").Phones
-	own := integrationservice.ActivePhones(s.Desk().Records(), uuid.MustParse(s.agent), s.Clock.Now())
+	all := apptest.Get[accessservice.PairedPhones](s.t, s.App, "/phones").Phones
+	own := accessservice.ActivePhones(s.Desk().Records(), uuid.MustParse(s.agent), s.Clock.Now())
 	if len(all) != listed || len(own) != active {
 		s.t.Errorf("%d phones are listed and %d are active, want %d and %d", len(all), len(own), listed, active)
 	}
@@ -107,11 +107,11 @@ func TestPhonesAreOffUntilAnAdministratorAllowsThem(t *testing.T) {
 func TestPhoneCookieOpensOnlyThePhoneAPI(t *testing.T) {
 	s := newPhoneSite(t)
 	b, token := s.browser(), s.pairingToken(s.agent)
-	cookie, id := b.pair(token), connection.TokenRecord(token)
+	cookie, id := b.pair(token), access.TokenRecord(token)
 	if cookie.Name != "__Host-holdfast_phone" || !cookie.HttpOnly || !cookie.Secure || cookie.MaxAge <= 365*24*3600 {
 		t.Errorf("the cookie is %s", cookie)
 	}
-	stored := s.Record(t, id.String()).Text(connection.FieldCredential)
+	stored := s.Record(t, id.String()).Text(access.FieldCredential)
 	apptest.AssertOmits(t, stored+s.Body(t, "/records/"+id.String()), cookie.Value, token)
 	b.get(phoneSession, http.StatusOK, s.agent, api.UserHeader, s.agent)
 	b.get("/api/v1/phone/data/pairing", http.StatusOK, `"name":"Pixel","expires":"`)
@@ -127,7 +127,7 @@ func TestPhoneCookieOpensOnlyThePhoneAPI(t *testing.T) {
 		}
 	}
 	s.browser().get(me, http.StatusUnauthorized, "", "Cookie", "__Host-holdfast_session="+cookie.Value)
-	for _, wrong := range []string{token, connection.FormatToken(id, stored), connection.FormatToken(uuid.New(), "not synced yet")} {
+	for _, wrong := range []string{token, access.FormatToken(id, stored), access.FormatToken(uuid.New(), "not synced yet")} {
 		s.browser().get(phoneSession, http.StatusUnauthorized, "", "Cookie", cookie.Name+"="+wrong)
 	}
 }
@@ -166,7 +166,7 @@ func TestPhoneRequestsCarryThePolicyAndAreCompressedButNotCached(t *testing.T) {
 func TestPairingLinkWorksOnceBrieflyAndOnlyForPhones(t *testing.T) {
 	s := newPhoneSite(t)
 	b, slower, token := s.browser(), s.browser(), s.pairingToken(s.agent)
-	setup := apptest.Post[integrationservice.SetupLink](t, s.App, "/people/"+s.agent+"/setup-link", nil)
+	setup := apptest.Post[accessservice.SetupLink](t, s.App, "/people/"+s.agent+"/setup-link", nil)
 	for _, wrong := range []string{"{", pairingBody(token + "X"), pairingBody(strings.TrimPrefix(setup.URL, s.origin+"/sign-in/setup/"))} {
 		b.post(pairingStart, wrong, http.StatusUnprocessableEntity, "has expired")
 	}
@@ -184,7 +184,7 @@ func TestPairingLinkWorksOnceBrieflyAndOnlyForPhones(t *testing.T) {
 	methods := s.Body(t, "/people/"+s.agent+"/sign-in-methods")
 	apptest.AssertContains(t, methods, `"type":"link"`, `"type":"pairingLink"`)
 	apptest.AssertOmits(t, methods, "Pixel")
-	s.Clock.Advance(connection.PairingLinkLifetime)
+	s.Clock.Advance(access.PairingLinkLifetime)
 	slower.post(pairingStart, pairingBody(token), http.StatusUnprocessableEntity, "has expired")
 }
 
@@ -229,7 +229,7 @@ func TestRevokedPhoneIsToldToWipeWhateverElseIsWrong(t *testing.T) {
 
 	// Not even a node can undo a revocation.
 	restore := record.Mutation{Op: record.OpRestore, Record: before.ID, Seen: s.Record(t, id).SeenAll()}
-	node, _ := s.Connector()
+	node, _ := s.GatewayNode()
 	if _, err := node.Write(t.Context(), desk.SystemDraft(before.Space, desk.ActionUpsert, []record.Mutation{restore})); err != nil {
 		t.Fatal(err)
 	}

@@ -12,8 +12,8 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 )
 
 const sessionCookie = "holdfast_session"
@@ -46,7 +46,7 @@ type sessionTable struct {
 
 // hasExpired reports whether a session has been idle or has lasted for too long. The caller holds the table's mutex.
 func (s *session) hasExpired(at *committedSite) bool {
-	idle, absolute := connection.SessionTimeouts(at.settings)
+	idle, absolute := access.SessionTimeouts(at.settings)
 	return at.now.Sub(s.active) >= idle || at.now.Sub(s.started) >= absolute || s.access != at.settings.ID
 }
 
@@ -124,7 +124,7 @@ func (t *sessionTable) closeStream(s *session) {
 // whose sign-in method has been removed or revoked.
 func (ws *Workspace) validSession(at *committedSite, token string) *session {
 	if s := ws.sessions.find(at, token); s != nil {
-		if integrationservice.MayUseBrowser(at.records.Desk(), at.records.Get(s.person)) && !at.isWithdrawn(s.method) {
+		if accessservice.MayUseBrowser(at.records.Desk(), at.records.Get(s.person)) && !at.isWithdrawn(s.method) {
 			return s
 		}
 	}
@@ -135,7 +135,7 @@ func (ws *Workspace) validSession(at *committedSite, token string) *session {
 // isWithdrawn reports whether a sign-in method was removed, stems from a lost device or cannot be checked. The zero id never is.
 func (at *committedSite) isWithdrawn(id record.ID) bool {
 	method := at.records.Get(id)
-	return method != nil && (method.Archived || integrationservice.StemsFromLostDevice(at.records, method) || at.records.Err() != nil)
+	return method != nil && (method.Archived || accessservice.StemsFromLostDevice(at.records, method) || at.records.Err() != nil)
 }
 
 // sessionToken returns the token in the request's session cookie, or "".

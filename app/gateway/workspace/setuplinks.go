@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 )
 
 var errLinkInvalid = refusal{i18n.T(
@@ -30,7 +30,7 @@ func shortenName(typed string) string {
 
 // committedLink returns the committed link that a token opens, or nil. It waits for a link that was made a moment ago.
 func (v *visit) committedLink(token string, opens func(string, *record.State, time.Time) bool) *record.State {
-	id := connection.TokenRecord(token)
+	id := access.TokenRecord(token)
 	if opens(token, v.records.Desk().Records().Get(id), v.now) {
 		var pending []record.EditID
 		for _, edit := range v.node.Store.PendingOf(id) {
@@ -38,7 +38,7 @@ func (v *visit) committedLink(token string, opens func(string, *record.State, ti
 		}
 		v.await(pending)
 	}
-	if link := v.records.Get(id); opens(token, link, v.now) && !integrationservice.HasLapsed(v.records, link) && !v.isWithdrawn(id) {
+	if link := v.records.Get(id); opens(token, link, v.now) && !accessservice.HasLapsed(v.records, link) && !v.isWithdrawn(id) {
 		return link
 	}
 	return nil
@@ -46,10 +46,10 @@ func (v *visit) committedLink(token string, opens func(string, *record.State, ti
 
 // openLink returns the committed setup link with a token, and its person.
 func (v *visit) openLink(token string) (link, person *record.State, err error) {
-	if link = v.committedLink(token, connection.OpensLink); link == nil {
+	if link = v.committedLink(token, access.OpensLink); link == nil {
 		return nil, nil, errLinkInvalid
 	}
-	if person = v.records.Get(link.Ref(identity.FieldPerson)); !integrationservice.MayUseBrowser(v.records.Desk(), person) {
+	if person = v.records.Get(link.Ref(identity.FieldPerson)); !accessservice.MayUseBrowser(v.records.Desk(), person) {
 		return nil, nil, errNoRole
 	}
 	return link, person, nil
@@ -68,7 +68,7 @@ func (v *visit) setupPage() error {
 // otherwise another website could link its visitor's account to somebody else.
 func (v *visit) linkProviderAccount() error {
 	if v.r.Header.Get("Sec-Fetch-Site") != "same-origin" {
-		v.redirect(connection.SignInPath)
+		v.redirect(access.SignInPath)
 		return nil
 	}
 	if _, _, err := v.openLink(v.r.PathValue("token")); err != nil {
@@ -81,8 +81,8 @@ func (v *visit) linkProviderAccount() error {
 // was faster.
 func credentialMutations(link *record.State, methodType, name, credential string) []record.Mutation {
 	return []record.Mutation{
-		link.SetMutation(connection.FieldMethodType, record.Text(methodType)),
-		link.SetMutation(connection.FieldCredential, record.Text(credential)), link.SetMutation(trait.FieldTitle, record.Text(name)),
+		link.SetMutation(access.FieldMethodType, record.Text(methodType)),
+		link.SetMutation(access.FieldCredential, record.Text(credential)), link.SetMutation(trait.FieldTitle, record.Text(name)),
 	}
 }
 
@@ -97,11 +97,11 @@ func (v *visit) useLink(token, methodType, name, credential string) (*record.Sta
 		return nil, err
 	}
 	switch method := v.records.Get(link.ID); {
-	case method == nil || method.Text(connection.FieldCredential) == "":
+	case method == nil || method.Text(access.FieldCredential) == "":
 		return nil, refusal{i18n.T(
 			"workspace.notCommitted", "The sync nodes have not confirmed the new sign-in method yet. Try to sign in with it in a few minutes.",
 		)}
-	case method.Archived || method.Text(connection.FieldCredential) != credential:
+	case method.Archived || method.Text(access.FieldCredential) != credential:
 		return nil, errLinkInvalid
 	default:
 		return method, nil

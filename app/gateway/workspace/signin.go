@@ -16,9 +16,9 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/people"
 )
 
@@ -68,12 +68,12 @@ func (v *visit) admit(person *record.State, method record.ID, next string) (stri
 	}
 	v.workspace.sessions.end(v.sessionToken())
 	switch {
-	case integrationservice.MayUseBrowser(v.records.Desk(), person):
+	case accessservice.MayUseBrowser(v.records.Desk(), person):
 		v.setCookie(sessionCookie, v.workspace.sessions.start(v.committedSite, person.ID, method))
 		v.node.Log.Info("a person signed in to browser access", "person", person.ID)
 		return next, nil
-	case connector.ActivePortal(v.records) != nil:
-		return connection.PortalPath + "sign-in?no-role=1", nil
+	case accessservice.ActivePortal(v.records) != nil:
+		return access.PortalPath + "sign-in?no-role=1", nil
 	}
 	return "", errNoRole
 }
@@ -106,9 +106,9 @@ func (v *visit) await(ids []record.EditID) {
 // person's fields cannot be trusted.
 func (v *visit) personWith(field, value string) (*record.State, error) {
 	found := slices.DeleteFunc(v.records.Find(identity.Person, nil), func(person *record.State) bool {
-		return value == "" || !equalFoldASCII(person.Text(field), value) || !integrationservice.MayUseBrowser(v.records.Desk(), person)
+		return value == "" || !equalFoldASCII(person.Text(field), value) || !accessservice.MayUseBrowser(v.records.Desk(), person)
 	})
-	if len(found) > 1 || len(found) == 1 && !integrationservice.IsSafeToMatch(v.records, found[0]) {
+	if len(found) > 1 || len(found) == 1 && !accessservice.IsSafeToMatch(v.records, found[0]) {
 		return nil, errNotLinked
 	}
 	return cmp.Or(found...), nil
@@ -119,7 +119,7 @@ func equalFoldASCII(a, b string) bool { return len(a) == len(b) && strings.Equal
 
 // directory returns the connection record of the LDAP directory that checks passwords, or nil.
 func (v *visit) directory() *record.State {
-	return v.records.Get(v.settings.Ref(connection.FieldDirectory))
+	return v.records.Get(v.settings.Ref(access.FieldDirectory))
 }
 
 // signInByPassword checks a user name and password against the directory, subject to the rate limits. The person is found by their
@@ -145,7 +145,7 @@ func (v *visit) signInByPassword() error {
 	if err != nil {
 		return err
 	}
-	if !integrationservice.MaySignIn(v.records, person, directory) {
+	if !accessservice.MaySignIn(v.records, person, directory) {
 		return refusal{signin.Unconfirmed}
 	}
 	return v.admitAndRedirect(person, record.ID{}, v.next())
@@ -158,7 +158,7 @@ func (v *visit) linkDirectoryAccount(account, address string) (*record.State, er
 	if err != nil || person == nil {
 		return nil, err
 	}
-	if !integrationservice.MaySignIn(v.records, person, v.directory()) {
+	if !accessservice.MaySignIn(v.records, person, v.directory()) {
 		return nil, refusal{signin.Unconfirmed}
 	}
 	if person.Text(identity.FieldDirectoryID) != "" {
@@ -175,7 +175,7 @@ func (v *visit) linkDirectoryAccount(account, address string) (*record.State, er
 
 // provider returns the OIDC provider of browser access.
 func (v *visit) provider() signin.Provider {
-	return signin.Provider{Node: v.node, Settings: v.settings, RedirectURL: v.origin.String() + connection.SignInPath + "callback"}
+	return signin.Provider{Node: v.node, Settings: v.settings, RedirectURL: v.origin.String() + access.SignInPath + "callback"}
 }
 
 // providerRefusal logs an OIDC failure and returns what to tell the visitor.
@@ -207,16 +207,16 @@ func (v *visit) providerCallback() error {
 		return v.providerRefusal(err)
 	}
 	v.workspace.limiter.RefundAddress(v.clientAddress())
-	method := cmp.Or(slices.DeleteFunc(v.records.Find(connection.KindSignInMethod, nil), func(method *record.State) bool {
-		return method.Text(connection.FieldMethodType) != connection.MethodAccount ||
-			method.Text(connection.FieldCredential) != user.Account
+	method := cmp.Or(slices.DeleteFunc(v.records.Find(access.KindSignInMethod, nil), func(method *record.State) bool {
+		return method.Text(access.FieldMethodType) != access.MethodAccount ||
+			method.Text(access.FieldCredential) != user.Account
 	})...)
 	switch {
 	case method != nil && a.link != "":
 		return refusal{i18n.T("workspace.alreadyLinked", "This work account is already linked. Sign in with it, or use another account.")}
 	case method != nil:
 	case a.link != "":
-		if method, err = v.useLink(a.link, connection.MethodAccount, cmp.Or(user.Email, user.Login), user.Account); err != nil {
+		if method, err = v.useLink(a.link, access.MethodAccount, cmp.Or(user.Email, user.Login), user.Account); err != nil {
 			return err
 		}
 	default:
@@ -238,15 +238,15 @@ func (v *visit) signInByAddress(user signin.Claims, next string) error {
 	}
 	issuer, _, _ := strings.Cut(user.Account, " ")
 	isAtIssuer := func(method *record.State) bool {
-		return strings.HasPrefix(method.Text(connection.FieldCredential), issuer+" ")
+		return strings.HasPrefix(method.Text(access.FieldCredential), issuer+" ")
 	}
-	if !user.HasVerifiedEmail() || slices.ContainsFunc(integrationservice.FindSignInMethods(v.records, person.ID), isAtIssuer) {
+	if !user.HasVerifiedEmail() || slices.ContainsFunc(accessservice.FindSignInMethods(v.records, person.ID), isAtIssuer) {
 		return errNotLinked
 	}
 	draft, method, err := v.records.Desk().CreationDraft(desk.Actor{}, desk.Creation{
-		Kind: connection.KindSignInMethod, Action: desk.ActionUpsert, Fields: map[string]record.Value{
+		Kind: access.KindSignInMethod, Action: desk.ActionUpsert, Fields: map[string]record.Value{
 			trait.FieldTitle: record.Text(user.Email), identity.FieldPerson: record.Ref(person.ID),
-			connection.FieldMethodType: record.Text(connection.MethodAccount), connection.FieldCredential: record.Text(user.Account),
+			access.FieldMethodType: record.Text(access.MethodAccount), access.FieldCredential: record.Text(user.Account),
 		},
 	})
 	if err == nil {

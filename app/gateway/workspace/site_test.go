@@ -18,7 +18,7 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/app/gateway/portal"
 	"holdfast/app/gateway/workspace"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
 	"holdfast/backend/remote/remotetest"
 )
 
@@ -36,7 +36,7 @@ func newSite(t *testing.T) *testSite {
 	apptest.Parallel(t)
 	ldap := remotetest.StartLDAP(t, 4)
 	s := serveSite(t, apptest.New(t, apptest.Frozen()))
-	s.directory = integrationtest.Connect(t, s.App, "directory", apptest.Fields{
+	s.directory = connectiontest.Connect(t, s.App, "directory", apptest.Fields{
 		"url": "ldap://" + ldap.Address, "account": remotetest.Reader, "search_base": remotetest.Base,
 	})
 	return s
@@ -51,7 +51,7 @@ func serveSite(t *testing.T, node *apptest.App) *testSite {
 	if err := os.WriteFile(file, []byte(certificate+key), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s.workspace = workspace.New(workspace.Config{Node: s.Connector, Operations: s.Handler(), Files: fstest.MapFS{
+	s.workspace = workspace.New(workspace.Config{Node: s.GatewayNode, Operations: s.Handler(), Files: fstest.MapFS{
 		"index.html": {Data: []byte("<head></head>The interface")}, "assets/app.js": {Data: []byte("code")},
 		"phone/index.html": long, "phone/sw.js": long, "phone/manifest.webmanifest": long, "phone/assets/reader.wasm": long,
 	}})
@@ -60,7 +60,7 @@ func serveSite(t *testing.T, node *apptest.App) *testSite {
 		Scripts:   gateway.Scripts(s.AuthenticateScript),
 		Endpoints: map[string]http.Handler{"changes.ics": gateway.ChangeCalendar(s.Handler())},
 		Portal: func(address string) http.Handler {
-			return portal.New(portal.Config{Node: s.Connector, Secret: []byte("test"), Address: address})
+			return portal.New(portal.Config{Node: s.GatewayNode, Secret: []byte("test"), Address: address})
 		},
 	})
 	if err != nil {

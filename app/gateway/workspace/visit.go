@@ -13,15 +13,15 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/site"
 )
 
 // committedSite is the node's committed state at one moment. Sign-in trusts nothing tentative, because the leader has not checked it.
 type committedSite struct {
-	node     *connector.Connector
+	node     *signin.Node
 	records  *desk.RecordCache
 	settings *record.State // the record of browser access
 	now      time.Time
@@ -34,7 +34,7 @@ func (ws *Workspace) currentSite() *committedSite {
 		return nil
 	}
 	records := node.Services.Desk.CommittedRecords()
-	settings := integrationservice.ConfiguredBrowserAccess(records)
+	settings := accessservice.ConfiguredBrowserAccess(records)
 	if settings == nil {
 		return nil
 	}
@@ -61,7 +61,7 @@ func (ws *Workspace) newVisit(w http.ResponseWriter, r *http.Request) *visit {
 	v := &visit{committedSite: ws.currentSite(), workspace: ws, w: w, r: r}
 	v.locale = cmp.Or(i18n.For(r.Header.Get("Accept-Language")), i18n.For("en"))
 	if v.committedSite != nil {
-		v.origin = connection.BrowserOrigin(v.settings.Text(connection.FieldURL))
+		v.origin = access.BrowserOrigin(v.settings.Text(connection.FieldURL))
 	}
 	return v
 }
@@ -73,7 +73,7 @@ func (v *visit) peer() netip.Addr {
 }
 
 // isProxied reports whether the request comes from a declared TLS proxy. Only then do its X-Forwarded headers count.
-func (v *visit) isProxied() bool { return connection.IsDeclaredProxy(v.settings, v.peer()) }
+func (v *visit) isProxied() bool { return access.IsDeclaredProxy(v.settings, v.peer()) }
 
 // forwarded returns the last value of a header, which is the one that the nearest proxy added.
 func (v *visit) forwarded(header string) string {

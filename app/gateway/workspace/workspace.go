@@ -14,15 +14,15 @@ import (
 	"holdfast/app/desktop/browser"
 	"holdfast/app/gateway/signin"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
 // Config holds the dependencies of a Workspace.
 type Config struct {
-	Node       func() (*connector.Connector, error)
+	Node       func() (*signin.Node, error)
 	Operations http.Handler // the API
 	Files      fs.FS        // the built frontend
 }
@@ -65,7 +65,7 @@ func (ws *Workspace) Serve(w http.ResponseWriter, r *http.Request) bool {
 		v.refuse(http.StatusServiceUnavailable, "unavailable", unavailable)
 	case !isPhone && !v.isOn(): // a revoked phone is wiped even while browser access is paused
 		return false
-	case r.URL.Path == "/" && connector.ActivePortal(v.records) != nil && v.session() == nil:
+	case r.URL.Path == "/" && accessservice.ActivePortal(v.records) != nil && v.session() == nil:
 		return false
 	case !v.isEncrypted():
 		v.refuse(http.StatusForbidden, "https_required", i18n.T(
@@ -77,11 +77,11 @@ func (ws *Workspace) Serve(w http.ResponseWriter, r *http.Request) bool {
 		v.redirect(v.origin.String() + r.URL.RequestURI()) // cookies and passkeys belong to the configured host name
 	case !v.isOwnOrigin(isAPI):
 		v.refuse(http.StatusForbidden, "wrong_origin", i18n.T("browser.wrongOrigin", "A request from another website was blocked."))
-	case isPhone, isBelow(r, connection.PhonePath):
+	case isPhone, isBelow(r, access.PhonePath):
 		v.servePhone()
 	case isAPI:
 		v.serveAPI()
-	case isBelow(r, connection.SignInPath):
+	case isBelow(r, access.SignInPath):
 		ws.pages.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), visitKey{}, v)))
 	default:
 		return v.serveInterface()
@@ -110,7 +110,7 @@ func (v *visit) serveInterface() bool {
 	}
 	current := v.session()
 	if current == nil {
-		v.redirect(connection.SignInPath + "?next=" + url.QueryEscape(v.r.URL.RequestURI()))
+		v.redirect(access.SignInPath + "?next=" + url.QueryEscape(v.r.URL.RequestURI()))
 		return true
 	}
 	page, err := fs.ReadFile(v.workspace.Files, "index.html")
@@ -145,7 +145,7 @@ func (v *visit) serveAPI() {
 		defer context.AfterFunc(v.workspace.closed, cancel)()
 	}
 	// The gateway's timeouts are meant for clients that have not signed in. They would cut event streams and large transfers short.
-	_, absolute := connection.SessionTimeouts(v.settings)
+	_, absolute := access.SessionTimeouts(v.settings)
 	control, deadline := http.NewResponseController(v.w), time.Now().Add(absolute)
 	_, _ = control.SetReadDeadline(deadline), control.SetWriteDeadline(deadline) // they fail only without a network connection
 	go v.workspace.cancelWhenSignedOut(ctx, cancel, v.sessionToken())

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 )
 
 const me = "/api/v1/me"
@@ -263,7 +263,7 @@ func TestSetupLinksAreForOneselfOrFromAnAdministrator(t *testing.T) {
 	own, manager := s.As(agent), s.As(s.person("user2", "service-manager"))
 	create := func(by *apptest.App) (path, id string) {
 		path = strings.TrimPrefix(apptest.Post[map[string]string](t, by, "/people/"+agent+"/setup-link", nil)["url"], s.origin)
-		return path, connection.TokenRecord(strings.TrimPrefix(path, "/sign-in/setup/")).String()
+		return path, access.TokenRecord(strings.TrimPrefix(path, "/sign-in/setup/")).String()
 	}
 	manager.AssertRefused(t, "/people/"+agent+"/setup-link", nil, "Only an administrator")
 	s.AssertRefused(t, "/people/"+requester+"/setup-link", nil, "agent or approver role")
@@ -286,6 +286,6 @@ func TestSetupLinksAreForOneselfOrFromAnAdministrator(t *testing.T) {
 
 	link, _ = create(s.App)
 	b.get(link, http.StatusOK, "Person user1")
-	s.Clock.Advance(connection.SetupLinkLifetime)
+	s.Clock.Advance(access.SetupLinkLifetime)
 	b.get(link, http.StatusUnprocessableEntity, "has expired")
 }

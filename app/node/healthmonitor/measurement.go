@@ -6,8 +6,9 @@ import (
 	"holdfast/app/node/health"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	pagingservice "holdfast/backend/itsm/paging/service"
 )
 
 // measure takes a sample of this node from its local state.
@@ -34,7 +35,7 @@ func (m *Monitor) measure() (*health.Sample, error) {
 	m.mu.Unlock()
 	sample.Schedule, sample.Jobs = m.BackupSchedule(), m.ownJobs()
 	sample.Unsynced = m.unsyncedEdits(now)
-	sample.HasFailedPage = integrationservice.HasFailedDelivery(m.Env.Desk.Records(), now)
+	sample.HasFailedPage = pagingservice.HasFailedDelivery(m.Env.Desk.Records(), now)
 	sample.Mail, err = m.mailQueue(now)
 	return &sample, err
 }
@@ -55,7 +56,7 @@ func (m *Monitor) unsyncedEdits(now time.Time) (backlog health.Backlog) {
 // mailQueue measures the email that waits in mailboxes that are not paused. Email about restricted records is timed, but not counted.
 func (m *Monitor) mailQueue(now time.Time) (backlog health.Backlog, err error) {
 	records := m.Env.Desk.CommittedRecords()
-	for _, mailbox := range integrationservice.OutgoingMailboxes(records) {
+	for _, mailbox := range connectionservice.OutgoingMailboxes(records) {
 		if !connection.IsActive(mailbox) {
 			continue
 		}

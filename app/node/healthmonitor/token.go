@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/site"
 )
 
@@ -60,5 +60,5 @@ func (m *Monitor) authorize(token string) error {
 			"The metrics token is missing or not valid. Create one with “holdfast health token”, and send it as a bearer token.",
 		))
 	}
-	return integrationservice.UseToken(m.Env.Desk, state)
+	return accessservice.UseToken(m.Env.Desk, state)
 }

@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/site"
 )
 
@@ -38,7 +38,7 @@ func (a *assessment) assessChannels(reports map[record.ID]*signedReport, check c
 			a.add(unprovenChannelGap(&view.Channel, a.r.AsOf.Sub(track.Since) < maxDeliveryAge))
 		}
 		var causes []ReadinessGap
-		for _, device := range integrationservice.SendersOf(a.r.Cache, track.Channel) {
+		for _, device := range pagingservice.SendersOf(a.r.Cache, track.Channel) {
 			sender := observe(a.r, device, reports[device.ID], check)
 			gaps := a.senderGaps(sender, track.Channel.ID, responders)
 			if len(gaps) == 0 {

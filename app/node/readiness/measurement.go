@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/site"
 )
 
@@ -43,7 +43,7 @@ func (m *Monitor) measure(ctx context.Context, r *site.ReadContext, plans []*con
 	}
 	isSender := false
 	for _, track := range pagingRecords(r) {
-		for _, sender := range integrationservice.SendersOf(r.Cache, track.Channel) {
+		for _, sender := range pagingservice.SendersOf(r.Cache, track.Channel) {
 			if sender.ID == m.self {
 				isSender = true
 				if _, err := r.Unseal(r.Cache.Get(track.Channel.ID)); err == nil {
@@ -101,8 +101,8 @@ func (m *Monitor) countMissing(files []record.Hash, isThorough bool) (missing in
 }
 
 // pagingRecords returns the track records of the paging channels, which are the same for all plans.
-func pagingRecords(r *site.ReadContext) []integrationservice.TrackRecord {
-	return site.Memo(r, func() []integrationservice.TrackRecord { return integrationservice.PagingRecords(r.Cache, r.AsOf) })
+func pagingRecords(r *site.ReadContext) []pagingservice.TrackRecord {
+	return site.Memo(r, func() []pagingservice.TrackRecord { return pagingservice.PagingRecords(r.Cache, r.AsOf) })
 }
 
 // lastDeliveries returns when each channel last delivered. The nodes' reports remember deliveries whose incidents are no longer recent.

@@ -18,9 +18,9 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm"
+	"holdfast/backend/itsm/connection/overview"
 	"holdfast/backend/itsm/continuity/plan"
-	"holdfast/backend/itsm/integration/channel"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
 )
@@ -294,9 +294,9 @@ func TestReportsDescribeNoKindThatCanBeRestricted(t *testing.T) {
 }
 
 // channelStatus returns what the channel's own page shows.
-func (o *office) channelStatus() integrationservice.ConnectionJob {
+func (o *office) channelStatus() overview.ConnectionJob {
 	o.ana.Settle(o.t)
-	return apptest.Get[integrationservice.ConnectionBoard](o.t, o.ana, "/connections").Connections[0].Jobs[0]
+	return apptest.Get[overview.ConnectionBoard](o.t, o.ana, "/connections").Connections[0].Jobs[0]
 }
 
 // saveChannel saves the channel a second after everything before it.

@@ -1,4 +1,4 @@
-package connection
+package access
 
 import (
 	"cmp"
@@ -10,10 +10,8 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/connection"
 )
-
-// KindBrowserAccess is the record that turns on the full interface at the nodes' gateways.
-const KindBrowserAccess = "browser_access"
 
 // Fields of browser access, besides FieldURL, FieldDirectory, FieldIssuer, FieldClient and FieldCertificate.
 const (
@@ -42,10 +40,10 @@ const (
 // browserAccessFields defines the settings of browser access.
 func browserAccessFields() []record.Definition {
 	return []record.Definition{
-		{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-		{Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindDirectory},
-		{Name: FieldIssuer, Label: "OIDC issuer", Rule: record.RuleRegister, Type: record.TypeText},
-		{Name: FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: connection.FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+		{Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef, Target: connection.KindDirectory},
+		{Name: connection.FieldIssuer, Label: "OIDC issuer", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: connection.FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldIdleMinutes, Label: "Idle timeout (minutes)", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldSessionHours, Label: "Maximum session length (hours)", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldProxies, Label: "TLS proxy addresses", Rule: record.RuleSet, Type: record.TypeText},
@@ -106,11 +104,11 @@ func ValidateBrowserSetting(field string, value record.Value) i18n.Text {
 		return i18n.Text{}
 	}
 	switch number := value.AsInteger(); field {
-	case FieldURL:
+	case connection.FieldURL:
 		if BrowserOrigin(value.AsText()) == nil {
 			return i18n.T("integration.browserAddress", "Enter an HTTPS address without a path, such as https://holdfast.example.org.")
 		}
-	case FieldIssuer:
+	case connection.FieldIssuer:
 		if issuer, err := url.Parse(value.AsText()); value.AsText() != "" && (err != nil || !isSecure(issuer)) {
 			return i18n.T("integration.browserIssuer", "The OIDC issuer must be an HTTPS address.")
 		}

@@ -1,4 +1,4 @@
-package connection
+package access
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/connection"
 )
 
 // PhonePath is the URL path at which a gateway serves the phone app.
@@ -27,7 +28,7 @@ const pairingHashName = "pairing_sha256"
 
 // AllowsPhones reports whether the settings of browser access, which may be nil, let phones pair and sync.
 func AllowsPhones(access *record.State) bool {
-	return IsActive(access) && access.Shown(FieldPhones).AsFlag()
+	return connection.IsActive(access) && access.Shown(FieldPhones).AsFlag()
 }
 
 // HashPairingToken returns the stored form of a pairing link's token. Like HashLinkToken, it holds raw bytes.

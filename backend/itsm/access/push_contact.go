@@ -1,4 +1,4 @@
-package connection
+package access
 
 import (
 	"regexp"
@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/connection"
 )
 
 // pushContactPattern matches an email or HTTPS address, and captures the last label of its domain.
@@ -22,5 +23,5 @@ func PushContact(access *record.State) string {
 	if contact := strings.TrimSpace(access.Text(FieldPushContact)); isPushContact(contact) {
 		return strings.TrimPrefix(contact, "mailto:")
 	}
-	return "https://" + BrowserOrigin(access.Text(FieldURL)).Hostname()
+	return "https://" + BrowserOrigin(access.Text(connection.FieldURL)).Hostname()
 }

@@ -1,4 +1,4 @@
-package connection
+package access
 
 import (
 	"crypto/ecdh"
@@ -7,8 +7,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/google/uuid"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -23,14 +21,6 @@ const (
 	// FieldPushSubscription holds a paired phone's PushSubscription. Only nodes write it.
 	FieldPushSubscription = "push_subscription"
 )
-
-// kindPushKey is the kind of the state that PushKeyOf returns. No record has it.
-const kindPushKey = "push_key"
-
-// PushKeyOf returns the holder of the secret that signs push messages (the VAPID key of RFC 8292). It is not a stored record.
-func PushKeyOf(access *record.State) *record.State {
-	return &record.State{ID: uuid.NewSHA1(access.ID, []byte("push key")), Kind: kindPushKey}
-}
 
 // knownPushHosts are the push services of Chrome, Safari, Firefox and Edge.
 var knownPushHosts = []string{"fcm.googleapis.com", "*.push.apple.com", "updates.push.services.mozilla.com", "*.notify.windows.com"}

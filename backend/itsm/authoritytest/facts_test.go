@@ -10,11 +10,13 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/access"
 	"holdfast/backend/itsm/change"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/desktest"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/approval"
 )
@@ -180,7 +182,7 @@ func accountAttempts(o *office, role string) (attempts []attempt) {
 	try("archiving an administrator", ana, record.Mutation{Op: record.OpArchive})
 	former := o.plant(identity.Person, add("roles", record.Text(administrator)), set("active", record.Flag(false)))
 	try("reactivating an administrator", former, set("active", record.Flag(true)))
-	try("an administrator's token", o.unsaved(connection.KindToken), set(connection.FieldActsAs, record.Ref(ana.ID)))
+	try("an administrator's token", o.unsaved(access.KindToken), set(access.FieldActsAs, record.Ref(ana.ID)))
 	requester, approver := o.plant(identity.Person, set("email", record.Text("eva@example.org"))), o.plant(identity.Person)
 	complaint := o.plant("incident", set("caller", record.Ref(requester.ID)), set(record.FieldRestrictedTo, record.Ref(o.hr)))
 	o.plant("change", add(trait.FieldDeciders, record.Ref(approver.ID)))
@@ -190,11 +192,11 @@ func accountAttempts(o *office, role string) (attempts []attempt) {
 	try("archiving an approver", approver, record.Mutation{Op: record.OpArchive})
 	try("sharing a device with an administrator", o.plant(identity.Device), add(identity.FieldPeople, record.Ref(ana.ID)))
 	try("making a node", o.plant(identity.Device), set(identity.FieldRole, record.Text(identity.RoleNode)))
-	mailbox := o.plant(connection.KindMailbox, set(connection.FieldRestrictTo, record.Ref(o.hr)))
-	try("clearing a mailbox's restriction", mailbox, set(connection.FieldRestrictTo, nil))
+	mailbox := o.plant(connection.KindMailbox, set(mailmodel.FieldRestrictTo, record.Ref(o.hr)))
+	try("clearing a mailbox's restriction", mailbox, set(mailmodel.FieldRestrictTo, nil))
 	try("redirecting a restricted mailbox", mailbox, set(connection.FieldRelay, record.Text("smtp.example.org")))
 	attempts = append(attempts, attempt{
-		"forging a mail", role, o.plant(connection.KindMail), []record.Mutation{set(connection.FieldAbout, record.Ref(complaint.ID))},
+		"forging a mail", role, o.plant(mailmodel.KindMail), []record.Mutation{set(connection.FieldAbout, record.Ref(complaint.ID))},
 		func(by route) bool { return role == administrator || by.name == "mailbox" },
 	})
 	for _, person := range []*record.State{ana, o.States[desktest.Ben], requester, approver} {

@@ -6,9 +6,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/format/mail"
 )
 
 // The addresses of Microsoft's global cloud. National clouds have their own.
@@ -35,28 +33,6 @@ func MailServers(mailbox *record.State) (reading, sending string) {
 	return mailbox.Text(FieldIMAP), mailbox.Text(FieldSMTP)
 }
 
-// ReceiverOf says whose verdict on a sender a mailbox believes. Microsoft and Google check all mail from outside. Any other server may
-// pass on a header that the sender wrote, so it counts only once it has been named.
-func ReceiverOf(mailbox *record.State) mail.Receiver {
-	server, _ := MailServers(mailbox)
-	host, _, _ := strings.Cut(strings.TrimPrefix(strings.ToLower(strings.TrimSpace(server)), "imaps://"), ":")
-	switch {
-	case mailbox.Text(FieldSignIn) == Graph, host == "outlook.office365.com":
-		return mail.Receiver{Names: []string{"mx.microsoft.com"}, IsExchange: true}
-	case host == "imap.gmail.com":
-		return mail.Receiver{Names: []string{"mx.google.com"}}
-	}
-	return mail.Receiver{Names: strings.Fields(strings.Join(mailbox.Texts(FieldAuthServers), " "))}
-}
-
-// AddressesOf returns a mailbox's address and its aliases, in lower case.
-func AddressesOf(mailbox *record.State) (all []string) {
-	for _, address := range append([]string{mailbox.Text(identity.FieldEmail)}, mailbox.Texts(FieldAliases)...) {
-		all = append(all, strings.ToLower(strings.TrimSpace(address)))
-	}
-	return all
-}
-
 // MicrosoftURLs returns the base URLs of the sign-in service and of Graph for a connection that uses Graph.
 func MicrosoftURLs(conn *record.State) (signIn, graph string) {
 	return ServiceURL(conn, FieldSignInURL, defaultSignInURL), ServiceURL(conn, FieldGraphURL, defaultGraphURL)
@@ -80,16 +56,4 @@ func RelayOf(mailbox *record.State) *record.State {
 	relay := *mailbox
 	relay.ID, relay.Kind = uuid.NewSHA1(mailbox.ID, []byte("relay")), kindRelay
 	return &relay
-}
-
-// SecretHolders returns everything in a connection that may have a secret: the connection itself, a mailbox's relay, and the push key
-// of browser access.
-func SecretHolders(conn *record.State) []*record.State {
-	switch conn.Kind {
-	case KindMailbox:
-		return []*record.State{conn, RelayOf(conn)}
-	case KindBrowserAccess:
-		return []*record.State{conn, PushKeyOf(conn)}
-	}
-	return []*record.State{conn}
 }

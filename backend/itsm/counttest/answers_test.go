@@ -11,7 +11,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	relocationservice "holdfast/backend/itsm/relocation/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
@@ -97,7 +97,7 @@ func TestAPausedMailboxAcceptsEmailButSendsNone(t *testing.T) {
 	apptest.AssertContains(t, a.Body(t, "/tickets/"+id), `"canSend":true`)
 	apptest.AssertContains(t, a.Body(t, "/report-delivery"), `"canSend":true`)
 	apptest.AssertContains(t, a.Body(t, "/sync/delays"), "Email notifications that are not sent yet")
-	if integrationservice.SendingMailbox(a.Desk().Records()) != nil {
+	if connectionservice.SendingMailbox(a.Desk().Records()) != nil {
 		t.Error("pages would rely on the paused mailbox")
 	}
 }

@@ -74,7 +74,7 @@ func newOffice(t *testing.T, seed uint64) *office {
 // openPortal issues Eva's session with the test's secret, because every way of signing in needs another server.
 func (o *office) openPortal() {
 	settings, secret := o.Create(o.t, "portal", object{"title": "Help"}), []byte("test")
-	handler := portal.New(portal.Config{Node: o.Connector, Secret: secret, Address: "http://localhost/portal/"})
+	handler := portal.New(portal.Config{Node: o.GatewayNode, Secret: secret, Address: "http://localhost/portal/"})
 	session := base64.RawURLEncoding.EncodeToString([]byte(o.Clock.Day(2) + " " + o.eva))
 	signature := hmac.New(sha256.New, secret)
 	signature.Write([]byte("portal " + settings + "holdfast_visitor " + session))

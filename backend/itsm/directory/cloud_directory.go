@@ -1,22 +1,16 @@
-package connection
+package directory
 
 import (
 	"slices"
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-)
-
-// The kinds of cloud directory. KindDirectory is always an LDAP server.
-const (
-	KindEntra           = "entra_directory"
-	KindGoogleDirectory = "google_directory"
+	"holdfast/backend/itsm/connection"
 )
 
 // Fields of cloud directories.
 const (
 	FieldAdministrator   = "admin_email" // the Google user whom the service account acts as
-	FieldAdminAPIURL     = "admin_api_url"
 	FieldScopeGroup      = "scope_group" // empty means all accounts
 	FieldOrgUnit         = "org_unit"
 	FieldGuests          = "include_guests"
@@ -26,12 +20,6 @@ const (
 	FieldChromeDevices   = "chromeos_devices"
 	FieldMobileDevices   = "mobile_devices"
 )
-
-// DirectoryKinds returns the kinds of connection from which people are synced.
-func DirectoryKinds() []string { return []string{KindDirectory, KindEntra, KindGoogleDirectory} }
-
-// IsDirectory reports whether a kind is one of DirectoryKinds.
-func IsDirectory(kind string) bool { return slices.Contains(DirectoryKinds(), kind) }
 
 // ImportsDevices reports whether a directory is set to import any managed devices.
 func ImportsDevices(directory *record.State) bool {
@@ -43,12 +31,12 @@ func ImportsDevices(directory *record.State) bool {
 // entraFields defines the settings of Microsoft Entra ID and Intune.
 func entraFields() []record.Definition {
 	return slices.Concat([]record.Definition{
-		{Name: FieldTenant, Label: "Tenant ID", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-		{Name: FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+		{Name: connection.FieldTenant, Label: "Tenant ID", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
+		{Name: connection.FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 		{Name: FieldIntuneDevices, Label: "Import Intune devices", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldPersonalDevices, Label: "Include personal devices", Rule: record.RuleRegister, Type: record.TypeFlag},
 	}, cloudDirectoryFields(), []record.Definition{
-		{Name: FieldGraphURL, Label: "Graph address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: connection.FieldGraphURL, Label: "Graph address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
 	})
 }
 
@@ -60,7 +48,7 @@ func googleDirectoryFields() []record.Definition {
 		{Name: FieldMobileDevices, Label: "Import mobile devices", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldOrgUnit, Label: "Limit to organisational unit", Rule: record.RuleRegister, Type: record.TypeText},
 	}, cloudDirectoryFields(), []record.Definition{
-		{Name: FieldAdminAPIURL, Label: "Admin SDK address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: connection.FieldAdminAPIURL, Label: "Admin SDK address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
 	})
 }
 
@@ -73,7 +61,7 @@ func cloudDirectoryFields() []record.Definition {
 		{Name: FieldApplyUpdates, Label: "Apply results (off: dry run only)", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldMaxLeavers, Label: "Maximum deactivations per run", Rule: record.RuleRegister, Type: record.TypeInteger},
 		{Name: FieldTakeOver, Label: "Take over people of archived directories", Rule: record.RuleRegister, Type: record.TypeFlag},
-		{Name: FieldSite, Label: "Target site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
-		{Name: FieldSignInURL, Label: "Sign-in address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
+		{Name: connection.FieldSite, Label: "Target site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
+		{Name: connection.FieldSignInURL, Label: "Sign-in address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
 	}
 }

@@ -15,7 +15,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 )
 
 // Kind is the record kind that holds the settings of an import.
@@ -83,7 +84,7 @@ func Definition() record.Kind {
 		{Name: FieldStatuses, Label: "Status mapping", Rule: record.RuleSet, Type: text},
 		{Name: FieldRate, Label: "Requests per minute", Rule: register, Type: record.TypeInteger},
 		{Name: connection.FieldSite, Label: "Target site", Rule: register, Type: record.TypeRef, Target: identity.Site},
-		{Name: connection.FieldRestrictTo, Label: "Restrict tickets to", Rule: register, Type: record.TypeRef, Target: identity.Team},
+		{Name: mailmodel.FieldRestrictTo, Label: "Restrict tickets to", Rule: register, Type: record.TypeRef, Target: identity.Team},
 		{Name: connection.FieldCertificate, Label: "Trusted certificate", Rule: record.RuleText, Type: record.TypeMarkdown},
 	}}, trait.Titled, trait.Privileged)
 }
@@ -105,7 +106,7 @@ const (
 // SettingsOf reads an import's record.
 func SettingsOf(state *record.State) Settings {
 	s := Settings{
-		ID: state.ID, RestrictTo: state.Ref(connection.FieldRestrictTo), Tool: state.Text(FieldTool), Mode: state.Text(FieldMode),
+		ID: state.ID, RestrictTo: state.Ref(mailmodel.FieldRestrictTo), Tool: state.Text(FieldTool), Mode: state.Text(FieldMode),
 		Filter: state.Text(FieldFilter), URL: strings.TrimRight(state.Text(connection.FieldURL), "/"),
 		User: state.Text(connection.FieldUser), ClientID: state.Text(connection.FieldClient),
 		Certificate: state.Text(connection.FieldCertificate), RequestsPerMinute: state.Integer(FieldRate),

@@ -16,16 +16,16 @@ import (
 	"holdfast/app/gateway/portal"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 )
 
 // portalPage loads a page, or posts a form to it if that is not empty.
 type portalPage func(page, form string) string
 
 // signIn opens the portal with a mailed link.
-func signIn(t *testing.T, s *integrationtest.MailSite, email string) portalPage {
+func signIn(t *testing.T, s *mailtest.MailSite, email string) portalPage {
 	const address = "http://localhost/portal/"
-	handler, cookies := portal.New(portal.Config{Node: s.Connector, Secret: []byte("test"), Address: address}), map[string]*http.Cookie{}
+	handler, cookies := portal.New(portal.Config{Node: s.GatewayNode, Secret: []byte("test"), Address: address}), map[string]*http.Cookie{}
 	open := func(page, form string) string {
 		request, response := httptest.NewRequest(http.MethodGet, address+page, strings.NewReader(form)), httptest.NewRecorder()
 		if form != "" {
@@ -54,7 +54,7 @@ func (e *entry) assertShownIn(t *testing.T, way, text string) {
 }
 
 func TestThePortalThePhoneAndEmailShowAmountsAsTheyWentIn(t *testing.T) {
-	s, random := integrationtest.NewMailSite(t), rand.New(rand.NewPCG(5, 71))
+	s, random := mailtest.NewMailSite(t), rand.New(rand.NewPCG(5, 71))
 	w := &world{App: s.App, base: euro, targets: map[string]string{}}
 	approver := w.Create(t, "person", apptest.Fields{"title": "Bea", "email": "bea@k.example", "roles": []string{"finance"}})
 	w.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example", "roles": []string{"requester"}})

@@ -11,7 +11,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels/channelstest"
 )
 

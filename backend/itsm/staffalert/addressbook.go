@@ -5,7 +5,7 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // matchedDigits is the length of the ending by which phone numbers are looked up; see channel.SameAddress.

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // AddressOf returns a person's own address for a channel, or "" if they have none, are inactive or nil. A chat has none, and neither

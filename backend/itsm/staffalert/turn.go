@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 )
 
 // senderGap is how long an emergency sender waits for each connected sender ahead of it to begin.

@@ -9,8 +9,8 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/channel"
 	maintenanceservice "holdfast/backend/itsm/maintenance/service"
+	"holdfast/backend/itsm/paging/channel"
 	staffservice "holdfast/backend/itsm/staffalert/service"
 	"holdfast/backend/remote/channels/channelstest"
 )

@@ -16,8 +16,9 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/gateway/portal"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	maintenanceservice "holdfast/backend/itsm/maintenance/service"
 )
 
@@ -25,7 +26,7 @@ const requester = "eva@k.example"
 
 // world is a site with a mailbox, and a portal at which the requester is signed in.
 type world struct {
-	*integrationtest.MailSite
+	*mailtest.MailSite
 	eva, service, portal string
 	browser              http.Client
 	mails                []string // as they were sent
@@ -33,17 +34,17 @@ type world struct {
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	w := &world{MailSite: integrationtest.NewMailSite(t)}
+	w := &world{MailSite: mailtest.NewMailSite(t)}
 	w.eva = w.Create(t, "person", apptest.Fields{"title": "Eva", "email": requester, "roles": []string{"requester"}})
 	w.service = w.CreateLiveService(t, "Access")
 	w.PublishFile(t, "forms/help.yaml", "label: Help\nservices: [Access]\ntitle: '{word}'\n"+
 		"questions: [{key: word, label: Word, type: text}, {key: why, label: Why, type: long}]\n")
 	w.PublishFile(t, "replies/quote.yaml", "label: Quote\ntext: '{title}'\n")
-	integrationtest.Connect(t, w.App, "portal", apptest.Fields{})
+	connectiontest.Connect(t, w.App, "portal", apptest.Fields{})
 	w.AwaitLists(t.Context())
 	server := httptest.NewUnstartedServer(nil)
-	w.portal = "http://" + server.Listener.Addr().String() + connection.PortalPath
-	server.Config.Handler = portal.New(portal.Config{Node: w.Connector, Secret: []byte("test"), Address: w.portal})
+	w.portal = "http://" + server.Listener.Addr().String() + access.PortalPath
+	server.Config.Handler = portal.New(portal.Config{Node: w.GatewayNode, Secret: []byte("test"), Address: w.portal})
 	server.Start()
 	t.Cleanup(server.Close)
 	w.browser.Jar, _ = cookiejar.New(nil)
@@ -76,7 +77,7 @@ func (w *world) ticket(t *testing.T, title, description string) string {
 
 func (w *world) email(t *testing.T, e *entry, media, body string) {
 	t.Helper()
-	w.Receive(t, integrationtest.Message(requester, "Subject: "+e.word+"\r\nContent-Type: "+media+"; charset=utf-8", body))
+	w.Receive(t, mailtest.Message(requester, "Subject: "+e.word+"\r\nContent-Type: "+media+"; charset=utf-8", body))
 }
 
 // waysIn put a text into a ticket that has the entry's word as its title. The plain inputs of the desktop and the phone send what

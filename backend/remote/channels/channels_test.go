@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/channels"
 	"holdfast/backend/remote/channels/channelstest"

@@ -8,7 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote"
 )
 

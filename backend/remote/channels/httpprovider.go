@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // httpProvider sends an SMS or starts a call with a request that an administrator has written as a template.

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // mattermostBytesMax keeps a post below 4,000 characters, the smallest limit of a server. A longer post would be split, and its second

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"holdfast/backend/format/sms"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // submitTimeout is how long the network may take to accept one part of a message.

@@ -7,7 +7,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/sms"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // storeReports asks the modem to store status reports, and reports whether it will. One that only prints them would do so to a closed port.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // ntfy turns a message of 4096 bytes into an attachment and refuses a request of more than 8192. These limits leave room for escaping.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/channels/channelstest"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // Slack's limits for the text of a header block and of a section block.

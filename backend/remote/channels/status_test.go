@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels/channelstest"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // These limits keep a card below the 28 KB that Teams accepts.

@@ -6,7 +6,7 @@ import (
 	"unicode"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // zeroWidthSpace breaks up a sequence that a provider would interpret, without changing how it looks.

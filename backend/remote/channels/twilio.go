@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/language"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // twilio uses the Messages and Calls resources of Twilio's REST API, version 2010-04-01.

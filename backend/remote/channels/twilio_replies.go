@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels/channelstest"
 )
 

@@ -14,8 +14,9 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote"
 )
 
@@ -45,9 +46,9 @@ type PushClient struct {
 }
 
 // OpenPush returns a client for the settings of browser access, without connecting. It fails unless unseal decrypts the cluster's key.
-func OpenPush(access *record.State, unseal func(*record.State) (string, error)) (*PushClient, error) {
+func OpenPush(settings *record.State, unseal func(*record.State) (string, error)) (*PushClient, error) {
 	var key *ecdh.PrivateKey
-	private, err := unseal(connection.PushKeyOf(access))
+	private, err := unseal(connection.PushKeyOf(settings))
 	if err == nil {
 		scalar, _ := base64.RawURLEncoding.DecodeString(private) // a damaged key fails below
 		key, err = ecdh.P256().NewPrivateKey(scalar)
@@ -57,13 +58,13 @@ func OpenPush(access *record.State, unseal func(*record.State) (string, error)) 
 			"webPush.noKey", "This sync node does not have the key for push notifications yet. Try again in a minute.",
 		))
 	}
-	trust, err := remote.NewTrust(access.Text(connection.FieldCertificate))
+	trust, err := remote.NewTrust(settings.Text(connection.FieldCertificate))
 	if err != nil {
 		return nil, err
 	}
-	return &PushClient{extraHosts: access.Texts(connection.FieldPushHosts), options: webpush.Options{
+	return &PushClient{extraHosts: settings.Texts(access.FieldPushHosts), options: webpush.Options{
 		HTTPClient: trust.Client(), RecordSize: pushBodyBytes, TTL: int(pushLifetime / time.Second), Urgency: webpush.UrgencyHigh,
-		Subscriber:      connection.PushContact(access),
+		Subscriber:      access.PushContact(settings),
 		VAPIDPrivateKey: private, VAPIDPublicKey: base64.RawURLEncoding.EncodeToString(key.PublicKey().Bytes()),
 	}}, nil
 }
@@ -73,7 +74,7 @@ func (c *PushClient) PublicKey() string { return c.options.VAPIDPublicKey }
 
 // Send hands a message to a subscription's push service, provided that the settings still allow that service. It fails with PushExpired
 // if the subscription has ended, with advice if Apple refuses the token, and with a *remote.Rejection for any other status but 2xx.
-func (c *PushClient) Send(ctx context.Context, to connection.PushSubscription, m channel.PushMessage) error {
+func (c *PushClient) Send(ctx context.Context, to access.PushSubscription, m channel.PushMessage) error {
 	if err := to.Validate(c.extraHosts); err != nil {
 		return err
 	}

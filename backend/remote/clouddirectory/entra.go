@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/people"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/graph"

@@ -12,7 +12,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
 )
 
@@ -23,8 +24,8 @@ type Google struct {
 }
 
 // OpenGoogle prepares to read the account of the administrator whom a directory record names, with a service account's JSON key.
-func OpenGoogle(directory *record.State, keyFile string) (*Google, error) {
-	trust, err := checkedTrust(directory, connection.FieldAdminAPIURL)
+func OpenGoogle(conn *record.State, keyFile string) (*Google, error) {
+	trust, err := checkedTrust(conn, connection.FieldAdminAPIURL)
 	if err != nil {
 		return nil, err
 	}
@@ -32,10 +33,10 @@ func OpenGoogle(directory *record.State, keyFile string) (*Google, error) {
 	if err != nil {
 		return nil, err
 	}
-	signIn.Subject = setting(directory, connection.FieldAdministrator)
-	signIn.TokenURL = connection.ServiceURL(directory, connection.FieldSignInURL, "https://oauth2.googleapis.com") + "/token"
-	return &Google{directory, &googleClient{
-		base: connection.ServiceURL(directory, connection.FieldAdminAPIURL, "https://admin.googleapis.com"),
+	signIn.Subject = setting(conn, directory.FieldAdministrator)
+	signIn.TokenURL = connection.ServiceURL(conn, connection.FieldSignInURL, "https://oauth2.googleapis.com") + "/token"
+	return &Google{conn, &googleClient{
+		base: connection.ServiceURL(conn, connection.FieldAdminAPIURL, "https://admin.googleapis.com"),
 		http: trust.KeepAliveClient(), trust: trust, signIn: signIn, tokens: map[string]*oauth2.Token{},
 	}}, nil
 }
@@ -94,7 +95,7 @@ func (g *Google) accounts(ctx context.Context) ([]account, error) {
 	if slices.ContainsFunc(users, func(user googleUser) bool { return user.ID == "" }) {
 		return nil, googleFault(errMissingID, userScope)
 	}
-	accounts := googleAccounts(users, setting(g.directory, connection.FieldOrgUnit))
+	accounts := googleAccounts(users, setting(g.directory, directory.FieldOrgUnit))
 	if len(accounts) > 0 && !slices.ContainsFunc(accounts, func(a account) bool { return !a.isOutsideUnit }) {
 		return nil, fault.New(fault.NotFound, op, orgUnitEmpty)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/directory"
 )
 
 var (
@@ -43,10 +43,10 @@ type mobileDevice struct {
 func (g *Google) Devices(ctx context.Context) (devices []Device, err error) {
 	var computers []chromeDevice
 	var phones []mobileDevice
-	if g.directory.Shown(connection.FieldChromeDevices).AsFlag() {
+	if g.directory.Shown(directory.FieldChromeDevices).AsFlag() {
 		computers, err = listAll[chromeDevice](ctx, g.client, chromeDevices)
 	}
-	if err == nil && g.directory.Shown(connection.FieldMobileDevices).AsFlag() {
+	if err == nil && g.directory.Shown(directory.FieldMobileDevices).AsFlag() {
 		phones, err = listAll[mobileDevice](ctx, g.client, mobileDevices)
 	}
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/remote/graph"
 )
 
@@ -28,7 +28,7 @@ type intuneDevice struct {
 // Devices returns the devices that Intune manages. It lists them all, because this resource has no delta query.
 func (e *Entra) Devices(ctx context.Context) (devices []Device, err error) {
 	if err := graph.List(ctx, e.client, devicesQuery, func(d intuneDevice) {
-		if d.ManagedDeviceOwnerType != "personal" || e.directory.Shown(connection.FieldPersonalDevices).AsFlag() {
+		if d.ManagedDeviceOwnerType != "personal" || e.directory.Shown(directory.FieldPersonalDevices).AsFlag() {
 			devices = append(devices, d.device())
 		}
 	}); err != nil {

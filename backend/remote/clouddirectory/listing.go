@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
 )
 
@@ -41,8 +41,8 @@ type provider interface {
 }
 
 // readListing returns the accounts that a directory's settings include, and the members of the named groups among them.
-func readListing(ctx context.Context, from provider, directory *record.State, names []string) (people.Listing, error) {
-	scope, wanted := setting(directory, connection.FieldScopeGroup), slices.Clone(names)
+func readListing(ctx context.Context, from provider, conn *record.State, names []string) (people.Listing, error) {
+	scope, wanted := setting(conn, directory.FieldScopeGroup), slices.Clone(names)
 	if scope != "" {
 		wanted = append(wanted, scope)
 	}
@@ -62,7 +62,7 @@ func readListing(ctx context.Context, from provider, directory *record.State, na
 	listing.MissingGroups = slices.DeleteFunc(slices.Clone(names), func(name string) bool { return members[name] != nil })
 	for _, a := range accounts {
 		isIn := func(name string) bool { return members[name][a.ID] || members[name][everybody] && !a.isGuest }
-		if a.isOutsideUnit || a.isGuest && !directory.Shown(connection.FieldGuests).AsFlag() || scope != "" && !isIn(scope) {
+		if a.isOutsideUnit || a.isGuest && !conn.Shown(directory.FieldGuests).AsFlag() || scope != "" && !isIn(scope) {
 			listing.Excluded++
 			continue
 		}

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/people"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/clouddirectory/googletest"

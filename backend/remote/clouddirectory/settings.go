@@ -11,7 +11,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/remote"
 )
 
@@ -25,22 +26,22 @@ func setting(directory *record.State, field string) string {
 }
 
 // ValidateSettings checks the form of those settings of a cloud directory that are not empty.
-func ValidateSettings(directory *record.State) error {
-	tenant := setting(directory, connection.FieldTenant)
+func ValidateSettings(conn *record.State) error {
+	tenant := setting(conn, connection.FieldTenant)
 	if tenant != "" && uuid.Validate(tenant) != nil && !domainName.MatchString(tenant) {
 		return fault.New(fault.Invalid, op, invalidTenant)
 	}
-	if client := setting(directory, connection.FieldClient); client != "" && uuid.Validate(client) != nil {
+	if client := setting(conn, connection.FieldClient); client != "" && uuid.Validate(client) != nil {
 		return fault.New(fault.Invalid, op, invalidClient)
 	}
-	if written := setting(directory, connection.FieldAdministrator); written != "" {
+	if written := setting(conn, directory.FieldAdministrator); written != "" {
 		parsed, err := mail.ParseAddress(written)
 		if err != nil || parsed.Address != written || strings.HasSuffix(written, ".gserviceaccount.com") {
 			return fault.New(fault.Invalid, op, invalidAdministrator)
 		}
 	}
 	for _, field := range []string{connection.FieldSignInURL, connection.FieldGraphURL, connection.FieldAdminAPIURL} {
-		address := connection.ServiceURL(directory, field, "")
+		address := connection.ServiceURL(conn, field, "")
 		if _, err := remote.ParseServiceURL(address); address != "" && err != nil {
 			return fault.New(fault.Invalid, op, invalidAddresses)
 		}

@@ -17,9 +17,9 @@ type rule struct {
 var areaAdapters = []string{
 	"./backend/itsm", "./backend/itsm/area", "./backend/itsm/sample", "./backend/itsm/loan", "./backend/itsm/*test",
 	"./backend/itsm/*/service", "./backend/itsm/*/httpapi", "./backend/itsm/*/module", "./backend/itsm/*/*config",
-	"./backend/itsm/integration/integrationtest", "./backend/itsm/monitoring/probe",
-	"./backend/itsm/discovery/discoverytest", "./backend/itsm/discovery/scanner",
-	"./backend/itsm/integration/connector", "./backend/itsm/integration/pager", "./backend/itsm/migration/apiimport",
+	"./backend/itsm/*/*test", "./backend/itsm/monitoring/probe", "./backend/itsm/discovery/scanner", "./backend/itsm/migration/apiimport",
+	"./backend/itsm/connection/connector", "./backend/itsm/connection/keyring", "./backend/itsm/connection/overview",
+	"./backend/itsm/mail/inbound", "./backend/itsm/mail/mailer", "./backend/itsm/paging/pager", "./backend/itsm/directory/directorysync",
 	"./backend/itsm/update/selfupdate", "./backend/itsm/continuity/drill",
 }
 
@@ -78,11 +78,19 @@ var areaRules = []rule{
 	},
 	{
 		importers: []string{
-			"./app/gateway/portal", "./backend/itsm/integration/connector", "./backend/itsm/integration/pager",
-			"./backend/itsm/migration/apiimport",
+			"./app/gateway/portal", "./backend/itsm/mail/mailer", "./backend/itsm/paging/pager",
+			"./backend/itsm/directory/directorysync", "./backend/itsm/migration/apiimport",
 		},
 		forbidden: []string{"./backend/itsm/*/httpapi"},
 		reason:    "the portal, mail, paging and imports reach business rules through the areas' services",
+	},
+	{
+		importers: []string{"./backend/itsm/connection", "./backend/itsm/connection/service", "./backend/itsm/connection/connector"},
+		forbidden: []string{
+			"./backend/itsm/mail/...", "./backend/itsm/paging/...", "./backend/itsm/access/...", "./backend/itsm/directory/...",
+			"./backend/itsm/webhook/...",
+		},
+		reason: "what all connections share depends on none of their areas",
 	},
 	{
 		importers:       []string{"./backend/itsm/...", "./backend/exchange/..."},

@@ -3,7 +3,7 @@ package httpapi
 import (
 	"context"
 
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -16,5 +16,5 @@ type settleCredentialInput struct {
 }
 
 func settleLeaverCredential(ctx context.Context, r *site.ReadContext, in *settleCredentialInput) (web.None, error) {
-	return web.None{}, integrationservice.SettleLeaverCredential(ctx, r, in.ID, in.Body.Decision == "adopt")
+	return web.None{}, accessservice.SettleLeaverCredential(ctx, r, in.ID, in.Body.Decision == "adopt")
 }

@@ -9,13 +9,16 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/connection/overview"
+	"holdfast/backend/itsm/directory/directorytest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/remote/graph/graphtest"
 	"holdfast/backend/site"
 )
@@ -45,25 +48,10 @@ func confirmConnection(t *testing.T, p *apptest.App, id string) {
 	p.WaitCommitted(t)
 }
 
-// linkRecipients asks the portal for a sign-in link to each address, and returns those that were sent one.
-func (s *graphSite) linkRecipients(t *testing.T, addresses ...string) string {
-	t.Helper()
-	s.Settle(t)
-	guest := servePortal(t, s.App)()
-	var recipients []string
-	for _, address := range addresses {
-		guest.open("sign-in/mail", "email="+address, "If your address is registered")
-	}
-	for _, sent := range s.server.TakeSent() {
-		recipients = append(recipients, sent.Recipients...)
-	}
-	return strings.Join(recipients, " ")
-}
-
 func TestAManagersDirectoryCannotRedirectProtectedPeople(t *testing.T) {
 	tenant := graphtest.Start(t)
 	tenant.Configure(func(s *graphtest.Settings) { s.Permissions = []string{graphtest.UserRead, graphtest.GroupRead} })
-	s := newGraphSite(t, func(*graphSite, apptest.Fields) {})
+	s := mailtest.NewGraphSite(t, func(*mailtest.GraphSite, apptest.Fields) {})
 	p := s.App
 	p.Create(t, "portal", apptest.Fields{"title": "Help"})
 	ids := map[string]string{}
@@ -71,30 +59,30 @@ func TestAManagersDirectoryCannotRedirectProtectedPeople(t *testing.T) {
 		ids[name] = p.Create(t, "person", apptest.Fields{
 			"title": name, "login": name + "@x.example", "email": name + "@northlake.example", "roles": []string{role},
 		})
-		tenant.Put(graphtest.Users, name, entraAccount(name, name))
+		tenant.Put(graphtest.Users, name, directorytest.EntraAccount(name, name))
 		tenant.Put(graphtest.Users, name, graphtest.Object{"mail": name + "@mia.example", "department": "Sales"})
 	}
-	hr := addHR(t, p, ids["hanna"])
+	hr := connectiontest.AddHR(t, p, ids["hanna"])
 	p.Set(t, s.Mailbox, "restrict_tickets_to", hr)
 	awaitConfidential(t, p, hr)
 	mia := addManager(t, p)
-	id := integrationtest.Connect(t, p.As(mia), "entra_directory", apptest.Fields{
+	id := connectiontest.Connect(t, p.As(mia), "entra_directory", apptest.Fields{
 		"tenant": graphtest.Tenant, "client_id": graphtest.ClientID, "sign_in_url": tenant.URL, "graph_url": tenant.URL,
 	})
 	p.WaitForText(t, "/connections", `"held":{"count":2`)
 	apptest.AssertContains(t, p.Body(t, "/connections"), " → ")
 	p.Set(t, id, "title", "Staff")
-	setFlag(t, p, id, "applies", true)
+	connectiontest.SetFlag(t, p, id, "applies", true)
 	p.WaitForText(t, "/connections", `"applied":true`)
 	p.WaitForField(t, ids["ada"], "department", "Sales")
 	p.WaitForText(t, "/connections", "Automation review")
-	if got := s.linkRecipients(t, "ada@mia.example", "hanna@mia.example", "otto@mia.example"); got != "otto@mia.example" {
+	if got := linkRecipients(t, s, "ada@mia.example", "hanna@mia.example", "otto@mia.example"); got != "otto@mia.example" {
 		t.Errorf("sign-in links went to %q", got)
 	}
 
 	p.Set(t, mia, "active", false)
 	tenant.Put(graphtest.Users, "otto", graphtest.Object{"mail": "otto@south.example"})
-	runNow(t, p, id)
+	connectiontest.RunNow(t, p, id)
 	p.WaitForField(t, ids["otto"], "email", "otto@south.example")
 
 	confirmConnection(t, p, id)
@@ -102,7 +90,7 @@ func TestAManagersDirectoryCannotRedirectProtectedPeople(t *testing.T) {
 }
 
 func TestChangingASourceMakesAManagerResponsible(t *testing.T) {
-	_, p, id := connectTenant(t)
+	_, p, id := directorytest.ConnectTenant(t)
 	manager := p.As(addManager(t, p))
 	requireReview := func(after string, want bool) {
 		t.Helper()
@@ -131,23 +119,23 @@ func TestChangingASourceMakesAManagerResponsible(t *testing.T) {
 }
 
 func TestAnOutsidersMailboxHoldsRestrictedMailAndSignInLinks(t *testing.T) {
-	s := &graphSite{MailSite: &integrationtest.MailSite{}, server: graphtest.Start(t)}
-	s.inbox, s.App = s.server.AddMailbox("help@northlake.example"), apptest.New(t, apptest.Frozen())
+	s := &mailtest.GraphSite{MailSite: &mailtest.MailSite{}, Server: graphtest.Start(t)}
+	s.Inbox, s.App = s.Server.AddMailbox("help@northlake.example"), apptest.New(t, apptest.Frozen())
 	p := s.App
 	p.Create(t, "portal", apptest.Fields{"title": "Help"})
 	p.Create(t, "person", apptest.Fields{"title": "Otto", "email": "otto@k.example"})
-	hr, mia := addHR(t, p), addManager(t, p)
-	fields := s.inbox.Fields()
+	hr, mia := connectiontest.AddHR(t, p), addManager(t, p)
+	fields := s.Inbox.Fields()
 	fields["restrict_tickets_to"] = hr
-	s.Mailbox = integrationtest.Connect(t, p.As(mia), "mailbox", fields)
+	s.Mailbox = connectiontest.Connect(t, p.As(mia), "mailbox", fields)
 	p.Set(t, mia, "active", false)
 	awaitConfidential(t, p, hr)
-	s.receive(t, "Subject: Complaint", "Please help")
+	s.Receive(t, "Subject: Complaint", "Please help")
 	p.WaitForText(t, "/records/"+s.Mailbox+"/traffic", "Automation review")
-	s.receive(t, "Subject: INC-LYO-00001", "More details")
+	s.Receive(t, "Subject: INC-LYO-00001", "More details")
 	p.WaitForText(t, "/records/"+s.Mailbox+"/traffic", "Added as reply")
 	p.Clock.Advance(time.Minute)
-	if got := s.linkRecipients(t, "eva@k.example", "otto@k.example"); got != "otto@k.example" {
+	if got := linkRecipients(t, s, "eva@k.example", "otto@k.example"); got != "otto@k.example" {
 		t.Errorf("email went to %q", got)
 	}
 	confirmConnection(t, p, s.Mailbox)
@@ -156,14 +144,14 @@ func TestAnOutsidersMailboxHoldsRestrictedMailAndSignInLinks(t *testing.T) {
 
 func TestAManagersTokenForSomebodyElseStaysWithinTheirAuthority(t *testing.T) {
 	p := apptest.New(t)
-	otto := addAgent(t, p, "otto")
+	otto := connectiontest.AddAgent(t, p, "otto")
 	manager := p.As(addManager(t, p))
 	id := manager.Create(t, "script_token", apptest.Fields{
 		"title": "Script", "acts_as": otto, "token_rights": "write", "token_until": p.Clock.Day(30),
 	})
 	generate := func(issuer *apptest.App) string {
 		defer p.WaitCommitted(t)
-		return apptest.Post[integrationservice.ConnectionSecret](t, issuer, "/connections/"+id+"/secret", apptest.Fields{}).Secret
+		return apptest.Post[overview.ConnectionSecret](t, issuer, "/connections/"+id+"/secret", apptest.Fields{}).Secret
 	}
 	authenticate := func(token string) http.Handler {
 		handler, err := p.AuthenticateScript(token)
@@ -198,4 +186,19 @@ func TestInvitingDevicesDoesNotAllowActingAsAnAdministrator(t *testing.T) {
 	manager.AssertRefused(t, "/sync/invites", apptest.Fields{"role": "node"}, "manage cluster members")
 	manager.AssertRefused(t, "/sync/invites", apptest.Fields{"role": "desktop", "person": administrator}, "Only an administrator")
 	apptest.Post[any](t, manager, "/sync/invites", apptest.Fields{"role": "desktop", "person": otto})
+}
+
+// linkRecipients asks the portal for a sign-in link to each address, and returns those that were sent one.
+func linkRecipients(t *testing.T, s *mailtest.GraphSite, addresses ...string) string {
+	t.Helper()
+	s.Settle(t)
+	guest := portaltest.Serve(t, s.App)()
+	var recipients []string
+	for _, address := range addresses {
+		guest.Open("sign-in/mail", "email="+address, "If your address is registered")
+	}
+	for _, sent := range s.Server.TakeSent() {
+		recipients = append(recipients, sent.Recipients...)
+	}
+	return strings.Join(recipients, " ")
 }

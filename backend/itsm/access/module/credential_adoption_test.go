@@ -7,16 +7,16 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/itsm/desktest"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
 func TestAnUntrackedTokenOutlivesItsIssuerAndTheLeaderChecksItsAdoption(t *testing.T) {
 	h := desktest.New(t)
 	hash := alert.HashToken("secret")
-	id := h.MustCreate(desktest.Admin, connection.KindToken, map[string]record.Value{
+	id := h.MustCreate(desktest.Admin, access.KindToken, map[string]record.Value{
 		"title": record.Text("Export"), "acts_as": record.Ref(desktest.Ana), "token_rights": record.Text("read"),
 		"token_until": record.Instant(1 << 60), alert.FieldToken: hash,
 	})
@@ -26,11 +26,11 @@ func TestAnUntrackedTokenOutlivesItsIssuerAndTheLeaderChecksItsAdoption(t *testi
 
 	h.States[id].Fields[alert.FieldToken].Values[0].Author = desktest.Ben
 	h.Deactivate(desktest.Ben)
-	if integrationservice.UseToken(h.Desk, h.States[id]) == nil {
+	if accessservice.UseToken(h.Desk, h.States[id]) == nil {
 		t.Error("an unused token outlives its issuer")
 	}
 	delete(h.States[id].Fields, identity.FieldUseTracked) // as earlier releases store it
-	desktest.Must(t, integrationservice.UseToken(h.Desk, h.States[id]))
+	desktest.Must(t, accessservice.UseToken(h.Desk, h.States[id]))
 
 	h.MustEdit(desktest.Admin, id, record.Mutation{Op: record.OpArchive})
 	h.Force("a", desktest.Ana, id, "adopt_credential", adoption)
@@ -39,7 +39,7 @@ func TestAnUntrackedTokenOutlivesItsIssuerAndTheLeaderChecksItsAdoption(t *testi
 
 func TestNobodyAppliesASecretThatOnlyAnotherPersonKnows(t *testing.T) {
 	h := desktest.New(t)
-	draft, _, err := h.CreationDraft(desktest.Technician, desk.Creation{Kind: connection.KindToken, Fields: map[string]record.Value{
+	draft, _, err := h.CreationDraft(desktest.Technician, desk.Creation{Kind: access.KindToken, Fields: map[string]record.Value{
 		"title": record.Text("Export"), "acts_as": record.Ref(desktest.Ana), "token_rights": record.Text("read"),
 		"token_until": record.Instant(1 << 60), alert.FieldToken: alert.HashToken("secret"),
 	}})
@@ -54,7 +54,7 @@ func TestNobodyAppliesASecretThatOnlyAnotherPersonKnows(t *testing.T) {
 
 func TestNobodyAppliesASecretFromALostDevice(t *testing.T) {
 	h := desktest.New(t)
-	draft, _, err := h.CreationDraft(desktest.Admin, desk.Creation{Kind: connection.KindToken, Fields: map[string]record.Value{
+	draft, _, err := h.CreationDraft(desktest.Admin, desk.Creation{Kind: access.KindToken, Fields: map[string]record.Value{
 		"title": record.Text("Export"), "acts_as": record.Ref(desktest.Ana), "token_rights": record.Text("read"),
 		"token_until": record.Instant(1 << 60), alert.FieldToken: alert.HashToken("secret"),
 	}})

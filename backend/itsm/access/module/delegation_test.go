@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/itsm/connection/connectiontest"
 	"holdfast/backend/site"
 )
 
@@ -62,7 +63,7 @@ func TestAManagerCannotActAsAnAdministrator(t *testing.T) {
 	existing := p.Create(t, "script_token", token)
 	manager.AssertRefused(t, "/connections/"+existing+"/secret", apptest.Fields{}, refusal)
 	manager.Edit(t, existing, apptest.Fields{"op": "archive"})
-	token["acts_as"] = addAgent(t, p, "otto")
+	token["acts_as"] = connectiontest.AddAgent(t, p, "otto")
 	redirect := apptest.EditBody(apptest.Fields{"op": "set", "field": "acts_as", "value": administrator})
 	manager.AssertRefused(t, "/records/"+manager.Create(t, "script_token", token)+"/changes", redirect, refusal)
 }

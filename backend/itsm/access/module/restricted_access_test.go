@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/itsm/connection/connectiontest"
 )
 
 // awaitConfidential waits until the leader has marked a team as holding restricted records.
@@ -18,8 +19,8 @@ func awaitConfidential(t *testing.T, p *apptest.App, team string) {
 
 func TestAManagerCannotRouteATeamsRecordsToThemselves(t *testing.T) {
 	p := apptest.New(t)
-	hanna, otto := addAgent(t, p, "hanna"), addAgent(t, p, "otto")
-	hr := addHR(t, p, hanna)
+	hanna, otto := connectiontest.AddAgent(t, p, "hanna"), connectiontest.AddAgent(t, p, "otto")
+	hr := connectiontest.AddHR(t, p, hanna)
 	mia := p.Create(t, "person", apptest.Fields{"title": "Mia", "roles": []string{"service-manager"}})
 	// The team is protected before it has a record.
 	p.PublishFile(t, config.FileRestrictions, "kinds:\n  - {kind: risk, team: HR}\n")

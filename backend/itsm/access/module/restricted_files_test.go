@@ -8,14 +8,15 @@ import (
 
 	"holdfast/app/apptest"
 	changeservice "holdfast/backend/itsm/change/service"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/site/emergencypack"
 )
 
 func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	hr, start, drive := addHR(t, o.App), o.Clock.Now().Add(time.Hour), t.TempDir()
-	for title, team := range map[string]any{marker: hr, "Ordinary": nil} {
+	o := mailtest.NewMailSite(t)
+	hr, start, drive := connectiontest.AddHR(t, o.App), o.Clock.Now().Add(time.Hour), t.TempDir()
+	for title, team := range map[string]any{connectiontest.Marker: hr, "Ordinary": nil} {
 		o.Create(t, "asset", apptest.Fields{"name": title, "class": "network_device", "restricted_to": team})
 		o.Create(t, "change", apptest.Fields{
 			"title": title, "type": "normal", "start": start, "end": start.Add(time.Hour), "restricted_to": team,
@@ -25,7 +26,7 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 		o.Attach(t, id, title+".txt", "text/plain", []byte(title))
 	}
 	o.Settle(t)
-	apptest.AssertContains(t, o.ReportText(t, "created?by=category"), marker)
+	apptest.AssertContains(t, o.ReportText(t, "created?by=category"), connectiontest.Marker)
 	apptest.Call[any](t, o.App, "PUT", "/continuity/pack", apptest.Fields{"folder": drive})
 	written, err := os.ReadFile(filepath.Join(drive, emergencypack.HTMLName))
 	if err != nil {
@@ -34,7 +35,7 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 	files := []string{string(written), o.Body(t, "/continuity/pack/page"), o.Body(t, changeservice.ChangeCalendarPath)}
 	o.Create(t, "report", apptest.Fields{
 		"title": "Monthly", "report_schedule": "last_month", "figure": "created", "figure_by": "category", "figure_period": "30d",
-		"report_format": "csv", "watchers": []string{addAgent(t, o.App, "otto")},
+		"report_format": "csv", "watchers": []string{connectiontest.AddAgent(t, o.App, "otto")},
 	})
 	mails := o.Sent(t, 1)
 	if len(mails) != 1 || len(mails[0].Files) != 1 {
@@ -43,7 +44,7 @@ func TestFilesForOtherReadersLeaveOutRestrictedRecords(t *testing.T) {
 	apptest.AssertContains(t, mails[0].Text, "restricted to a team are not included")
 	for _, file := range append(files, string(mails[0].Files[0].Content)) {
 		apptest.AssertContains(t, file, "Ordinary")
-		apptest.AssertOmits(t, file, marker)
+		apptest.AssertOmits(t, file, connectiontest.Marker)
 	}
-	apptest.AssertOmits(t, o.Body(t, "/diagnostics"), marker, hr)
+	apptest.AssertOmits(t, o.Body(t, "/diagnostics"), connectiontest.Marker, hr)
 }

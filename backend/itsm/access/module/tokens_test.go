@@ -1,9 +1,7 @@
 package module_test
 
 import (
-	"cmp"
 	"fmt"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -16,70 +14,9 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/testinput"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
-	"holdfast/backend/remote/remotetest"
-	"holdfast/backend/site"
+	"holdfast/backend/itsm/connection/overview"
 	"holdfast/backend/web"
 )
-
-func connectDirectory(t *testing.T, p *apptest.App, people int) string {
-	return integrationtest.Connect(t, p, "directory", apptest.Fields{
-		"url": "ldap://" + remotetest.StartLDAP(t, people).Address, "account": remotetest.Reader, "search_base": remotetest.Base,
-	})
-}
-
-func TestDirectorySyncImportsPeopleAndDetectsLeavers(t *testing.T) {
-	p := apptest.New(t, apptest.Frozen())
-	known := p.Create(t, "person", apptest.Fields{"title": "Seven", "email": "USER7@northlake.example"})
-	p.Create(t, "asset", apptest.Fields{"name": "Her laptop", "class": "laptop", "user": known})
-	id, everybody := connectDirectory(t, p, 520), p.Tables().For("person")
-	p.WaitForText(t, "/connections", `"read":520,"new":{"count":519`)
-	if everybody.Len() != 2 {
-		t.Fatalf("a dry run leaves %d people", everybody.Len())
-	}
-	p.Set(t, id, "search_filter", "uid=user7*")
-	p.Set(t, id, "applies", true)
-	p.WaitForText(t, "/connections", `"applied":true`)
-	p.Set(t, id, "search_filter", "uid=nobody")
-	p.WaitForText(t, "/connections", "would deactivate more than 10%")
-	p.Set(t, id, "search_filter", "(&(uid=user7*)(!(uid=user7)))")
-	p.WaitForText(t, "/tickets", "Leaver: User 7")
-	p.WaitCommitted(t)
-	checklists := p.Desk().Records().Find("request", nil)
-	if tasks, _ := p.Desk().Tasks(checklists[0].ID); everybody.Len() != 12 || len(checklists) != 1 || len(tasks) != 4 ||
-		len(record.LinksOf(checklists[0])) != 1 {
-		t.Errorf("%d people, %d checklists with %d tasks", everybody.Len(), len(checklists), len(tasks))
-	}
-}
-
-func TestAWebhookIsCalledUntilItAnswers(t *testing.T) {
-	apptest.Parallel(t)
-	calls, answers := make(chan string, 9), make(chan int, 9)
-	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body, _ := io.ReadAll(r.Body)
-		calls <- r.Header.Get("Webhook-Id") + string(body)
-		w.WriteHeader(cmp.Or(<-answers, http.StatusGone))
-	}))
-	defer other.Close()
-	answers <- http.StatusBadGateway
-	answers <- http.StatusOK
-	close(answers)
-	p := apptest.New(t, apptest.Frozen())
-	hook := integrationtest.Connect(t, p, "webhook", apptest.Fields{"url": other.URL, "hook_kinds": []string{"Problems"}})
-	p.ReportIncident(t)
-	id := p.Create(t, "problem", apptest.Fields{"title": "Secret matter"})
-	p.WaitForText(t, "/connections", `"answer":"502"`)
-	p.Clock.Advance(time.Minute)
-	p.WaitForText(t, "/records/"+hook+"/traffic", `"answer":"200"`)
-	if first := <-calls; first != <-calls || strings.Contains(first, "Secret") || !strings.Contains(first, `"problem.created"`) {
-		t.Error(first)
-	}
-	p.Set(t, id, "title", "Another")
-	p.WaitForText(t, "/connections", "responded with 410 Gone")
-	apptest.AssertContains(t, <-calls, `"number":"PRB-LYO-00001"`, `"changed":["title"]`)
-}
 
 func TestTokenRefusesAnUnknownRecordType(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
@@ -102,7 +39,7 @@ func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	id := p.Create(t, "script_token", apptest.Fields{
 		"title": "Backup", "acts_as": robot, "token_rights": "write", "token_until": p.Clock.Now().Add(time.Hour),
 	})
-	token := apptest.Post[integrationservice.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{}).Secret
+	token := apptest.Post[overview.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{}).Secret
 	p.WaitCommitted(t)
 	server := httptest.NewServer(gateway.Scripts(p.AuthenticateScript))
 	defer server.Close()
@@ -130,14 +67,4 @@ func TestScriptTokenEnforcesRightsAndExpiry(t *testing.T) {
 	answers(http.StatusForbidden, "POST", "/records/problem", token)
 	p.Clock.Advance(time.Hour)
 	answers(http.StatusUnauthorized, "GET", "/kinds", token)
-}
-
-func TestImportedLeaverGetsAChecklist(t *testing.T) {
-	p := apptest.New(t, apptest.Frozen())
-	const list = "Kind,Name,E-mail,Active\nPerson,Carl,carl@n.example,"
-	p.Import(t, list+"yes")
-	id := p.PlanImport(t, list+"no").ID
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"inactive": "leave"}})
-	p.RunImport(t, id)
-	p.WaitForText(t, "/tickets", "Leaver: Carl")
 }

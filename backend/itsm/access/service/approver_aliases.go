@@ -10,7 +10,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/service/approval"
 )
 
@@ -148,7 +149,7 @@ func peopleBehind(records *desk.RecordCache, state *record.State, approver recor
 // isVouchedFor reports whether administrators gave a person an agent's or approver's role, or are the source of all their addresses and
 // accounts, by hand or through a directory.
 func isVouchedFor(records *desk.RecordCache, person *record.State) bool {
-	if hasAgentOrApproverRole(records.Desk().Rulebook(), person) {
+	if HasAgentOrApproverRole(records.Desk().Rulebook(), person) {
 		return true
 	}
 	isUntrustedDirectory := func(conn *record.State) bool {
@@ -156,13 +157,13 @@ func isVouchedFor(records *desk.RecordCache, person *record.State) bool {
 	}
 	isUntrusted := func(origin record.Origin) bool {
 		if origin.Author == (record.ID{}) { // without a directory, the person came from an email that anybody may have sent
-			return person.Text(identity.FieldDirectoryID) == "" || slices.ContainsFunc(Connections(records), isUntrustedDirectory)
+			return person.Text(identity.FieldDirectoryID) == "" || slices.ContainsFunc(connectionservice.Connections(records), isUntrustedDirectory)
 		}
 		return !isOrWasAdministrator(records, origin.Author)
 	}
 	return !slices.ContainsFunc(matchedFields, func(field string) bool {
 		return person.Text(field) != "" && isUntrusted(person.Origin(field)) ||
-			len(person.Texts(field)) > 0 && slices.ContainsFunc(editsByPeople(records, person.ID, field), isUntrusted)
+			len(person.Texts(field)) > 0 && slices.ContainsFunc(connectionservice.EditsByPeople(records, person.ID, field), isUntrusted)
 	})
 }
 

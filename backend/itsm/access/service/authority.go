@@ -11,17 +11,21 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/directory"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/migration"
 )
 
-// sourceFields are the settings that decide what a connection reads, where it sends, and whose word it takes for a sign-in.
-var sourceFields = []string{
-	connection.FieldURL, connection.FieldCertificate, connection.FieldUser, connection.FieldBase, connection.FieldFilter,
-	connection.FieldGroupBase, connection.FieldTenant, connection.FieldClient, connection.FieldSignInURL, connection.FieldGraphURL,
-	connection.FieldAdministrator, connection.FieldAdminAPIURL, connection.FieldScopeGroup, connection.FieldOrgUnit, connection.FieldGuests,
+// SourceFields are the settings that decide what a connection reads, where it sends, and whose word it takes for a sign-in.
+var SourceFields = []string{
+	connection.FieldURL, connection.FieldCertificate, connection.FieldUser, directory.FieldBase, directory.FieldFilter,
+	directory.FieldGroupBase, connection.FieldTenant, connection.FieldClient, connection.FieldSignInURL, connection.FieldGraphURL,
+	directory.FieldAdministrator, connection.FieldAdminAPIURL, directory.FieldScopeGroup, directory.FieldOrgUnit, directory.FieldGuests,
 	identity.FieldEmail, connection.FieldSignIn, connection.FieldIMAP, connection.FieldSMTP, connection.FieldRelay,
-	connection.FieldRelayUser, connection.FieldFolder, connection.FieldAuthServers, connection.FieldIssuer, connection.FieldDirectory,
+	mailmodel.FieldRelayUser, mailmodel.FieldFolder, mailmodel.FieldAuthServers, connection.FieldIssuer, access.FieldDirectory,
 	migration.FieldTool, migration.FieldFilter, migration.FieldStatuses,
 }
 
@@ -107,7 +111,7 @@ func (a Authority) hasLesserAuthor(matches func(author *record.State) bool) bool
 
 // connectionWriters returns the connections for the administrators' review.
 func connectionWriters(records *desk.RecordCache) (writers []desk.AutomatedWriter) {
-	for _, conn := range Connections(records) {
+	for _, conn := range connectionservice.Connections(records) {
 		writer, _ := writerOf(records, conn)
 		writers = append(writers, writer)
 	}
@@ -134,36 +138,16 @@ func writerOf(records *desk.RecordCache, conn *record.State) (writer desk.Automa
 
 // sourceOrigins returns the edits behind a connection's source settings and secrets.
 func sourceOrigins(records *desk.RecordCache, conn *record.State) (origins []record.Origin) {
-	for _, field := range sourceFields {
+	for _, field := range SourceFields {
 		if conn.Fields[field].Rule == record.RuleSet { // its members have no authors
-			origins = append(origins, editsByPeople(records, conn.ID, field)...)
+			origins = append(origins, connectionservice.EditsByPeople(records, conn.ID, field)...)
 		} else {
 			origins = append(origins, conn.Origin(field))
 		}
 	}
 	for _, holder := range connection.SecretHolders(conn) {
 		if secret := records.Get(connection.SecretID(holder.ID)); secret != nil {
-			origins = append(origins, secretOrigin(records, secret))
-		}
-	}
-	return origins
-}
-
-// secretOrigin returns the edit in which a secret was last entered.
-func secretOrigin(records *desk.RecordCache, secret *record.State) record.Origin {
-	entered := []record.Origin{secret.Origin(connection.FieldSealed)}
-	if entered[0].Author == (record.ID{}) { // the leader has encrypted it again for other nodes
-		entered = append(entered, editsByPeople(records, secret.ID, connection.FieldSealed)...)
-	}
-	return entered[len(entered)-1]
-}
-
-// editsByPeople returns the committed edits in which people wrote a field, oldest first.
-func editsByPeople(records *desk.RecordCache, id record.ID, field string) (origins []record.Origin) {
-	rows, _ := records.Desk().History(id)
-	for _, row := range rows {
-		if row.Field == field && row.Author != (record.ID{}) && row.Result != "" && row.Result != record.Parked {
-			origins = append(origins, record.Origin{Edit: row.Edit, Author: row.Author, At: row.At})
+			origins = append(origins, connectionservice.SecretOrigin(records, secret))
 		}
 	}
 	return origins
@@ -172,7 +156,7 @@ func editsByPeople(records *desk.RecordCache, id record.ID, field string) (origi
 // factsOf returns the protected facts that a connection may affect.
 func factsOf(conn *record.State) []desk.ProtectedFact {
 	switch {
-	case len(conn.Shown(connection.FieldGroupMappings)) > 0:
+	case len(conn.Shown(directory.FieldGroupMappings)) > 0:
 		return []desk.ProtectedFact{desk.FactMembership, desk.FactRoles, desk.FactSignIn}
 	case connection.IsDirectory(conn.Kind), conn.Kind == connection.KindPortal:
 		return []desk.ProtectedFact{desk.FactSignIn}

@@ -9,7 +9,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/service/approval"
 )
 
@@ -18,8 +19,8 @@ const requesterRole = "requester"
 
 // ActiveBrowserAccess returns the settings of browser access, or nil if it is not set up or is paused.
 func ActiveBrowserAccess(records *desk.RecordCache) *record.State {
-	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindBrowserAccess, nil), func(access *record.State) bool {
-		return !connection.IsActive(access) || connection.BrowserOrigin(access.Text(connection.FieldURL)) == nil
+	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindBrowserAccess, nil), func(settings *record.State) bool {
+		return !connection.IsActive(settings) || access.BrowserOrigin(settings.Text(connection.FieldURL)) == nil
 	})...)
 }
 
@@ -28,18 +29,18 @@ func ConfiguredBrowserAccess(records *desk.RecordCache) *record.State {
 	if active := ActiveBrowserAccess(records); active != nil {
 		return active
 	}
-	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindBrowserAccess, nil), func(access *record.State) bool {
-		return connection.BrowserOrigin(access.Text(connection.FieldURL)) == nil
+	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindBrowserAccess, nil), func(settings *record.State) bool {
+		return access.BrowserOrigin(settings.Text(connection.FieldURL)) == nil
 	})...)
 }
 
 // MayUseBrowser reports whether a person, who may be nil, is active and has an agent or approver role.
 func MayUseBrowser(d *desk.Desk, person *record.State) bool {
-	return person != nil && person.Kind == identity.Person && identity.IsActive(person) && hasAgentOrApproverRole(d.Rulebook(), person)
+	return person != nil && person.Kind == identity.Person && identity.IsActive(person) && HasAgentOrApproverRole(d.Rulebook(), person)
 }
 
-// hasAgentOrApproverRole reports whether one of a person's roles permits more than creating records, or is asked for approvals.
-func hasAgentOrApproverRole(rules *desk.Rulebook, person *record.State) bool {
+// HasAgentOrApproverRole reports whether one of a person's roles permits more than creating records, or is asked for approvals.
+func HasAgentOrApproverRole(rules *desk.Rulebook, person *record.State) bool {
 	isBeyondCreating := func(action string) bool { // every role is given the permission to read notes when a site first names it
 		return !strings.HasSuffix(action, "."+policy.Create) && policy.AreaOf(action) != policy.AreaOf(policy.NoteRead)
 	}
@@ -76,7 +77,7 @@ func IsSafeToMatch(records *desk.RecordCache, person *record.State) bool {
 
 // FindSignInMethods returns a person's passkeys, linked accounts, phones and links, oldest first.
 func FindSignInMethods(records *desk.RecordCache, person record.ID) []*record.State {
-	return slices.DeleteFunc(records.Referring(connection.KindSignInMethod, identity.FieldPerson, person), func(method *record.State) bool {
+	return slices.DeleteFunc(records.Referring(access.KindSignInMethod, identity.FieldPerson, person), func(method *record.State) bool {
 		return method.Ref(identity.FieldPerson) != person // the query tables include tentative edits
 	})
 }

@@ -11,14 +11,15 @@ import (
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
 // secretFields names, by kind, the field with the hash of a credential. Whoever wrote that field last is the credential's issuer.
 var secretFields = map[string]string{
-	connection.KindToken: alert.FieldToken, alert.KindSource: alert.FieldToken, clusterrecovery.Cluster: clusterrecovery.FieldMetricsToken,
-	connection.KindSignInMethod: connection.FieldLinkHash,
+	access.KindToken: alert.FieldToken, alert.KindSource: alert.FieldToken, clusterrecovery.Cluster: clusterrecovery.FieldMetricsToken,
+	access.KindSignInMethod: access.FieldLinkHash,
 }
 
 // firstUseID returns the id of the record which shows that a record's current token has been used. It is a separate record, because an
@@ -29,8 +30,8 @@ func firstUseID(holder *record.State) record.ID {
 
 // isUnused reports whether a record's token or link is known never to have been used.
 func isUnused(d *desk.Desk, holder *record.State) bool {
-	if holder.Kind == connection.KindSignInMethod {
-		return holder.Text(connection.FieldMethodType) == ""
+	if holder.Kind == access.KindSignInMethod {
+		return holder.Text(access.FieldMethodType) == ""
 	}
 	if holder.Origin(identity.FieldUseTracked).Edit != holder.Origin(secretFields[holder.Kind]).Edit {
 		return false
@@ -75,7 +76,7 @@ func trackCredentials(c *desk.EffectContext) (marks []record.Mutation) {
 	for i := range c.Edit.Mutations {
 		m := &c.Edit.Mutations[i]
 		after := c.Touched[m.Record]
-		if after == nil || after.Kind != identity.Person && secretFields[after.Kind] == "" || after.Kind == connection.KindSignInMethod {
+		if after == nil || after.Kind != identity.Person && secretFields[after.Kind] == "" || after.Kind == access.KindSignInMethod {
 			continue
 		}
 		before, err := c.Reader.Committed(after.ID)
@@ -96,7 +97,7 @@ func trackCredentials(c *desk.EffectContext) (marks []record.Mutation) {
 // secretHolders returns the records that hold a token or link, or a sign-in method made from one.
 func secretHolders(records *desk.RecordCache) []*record.State {
 	return slices.DeleteFunc(slices.Concat(
-		records.Find(connection.KindToken, nil), records.Find(alert.KindSource, nil), records.Find(connection.KindSignInMethod, nil),
+		records.Find(access.KindToken, nil), records.Find(alert.KindSource, nil), records.Find(access.KindSignInMethod, nil),
 		records.OfKind(clusterrecovery.Cluster, []record.ID{clusterrecovery.ClusterID}),
 	), func(holder *record.State) bool { return len(holder.Shown(secretFields[holder.Kind])) == 0 })
 }

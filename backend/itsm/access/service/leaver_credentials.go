@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
@@ -44,7 +44,7 @@ func FindLeaverCredentials(records *desk.RecordCache, now time.Time) (all []Cred
 func secretCredential(holder *record.State) Credential {
 	return Credential{
 		Holder: holder, Issuer: holder.Origin(secretFields[holder.Kind]).Author,
-		Person: cmp.Or(holder.Ref(connection.FieldActsAs), holder.Ref(identity.FieldPerson)),
+		Person: cmp.Or(holder.Ref(access.FieldActsAs), holder.Ref(identity.FieldPerson)),
 	}
 }
 
@@ -88,17 +88,17 @@ func (c Credential) Label() i18n.Text {
 		return i18n.T("integration.credentialCode", "Sign-in code for {{.name}}", "name", name)
 	case c.Holder.Kind == identity.Device:
 		return i18n.T("integration.credentialDevice", "Invited device: {{.name}}", "name", name)
-	case c.Holder.Kind == connection.KindToken:
+	case c.Holder.Kind == access.KindToken:
 		return i18n.T("integration.credentialToken", "API token: {{.name}}", "name", name)
 	case c.Holder.Kind == alert.KindSource:
 		return i18n.T("integration.credentialSource", "Alert source token: {{.name}}", "name", name)
 	case c.Holder.Kind == clusterrecovery.Cluster:
 		return i18n.T("integration.credentialMetrics", "Metrics token")
-	case connection.IsPhone(c.Holder):
+	case access.IsPhone(c.Holder):
 		return i18n.T("integration.credentialPhone", "Phone: {{.name}}", "name", name)
-	case c.Holder.Text(connection.FieldMethodType) == "" && connection.IsPairingLink(c.Holder):
+	case c.Holder.Text(access.FieldMethodType) == "" && access.IsPairingLink(c.Holder):
 		return i18n.T("integration.credentialPairingLink", "Unused pairing link")
-	case c.Holder.Text(connection.FieldMethodType) == "":
+	case c.Holder.Text(access.FieldMethodType) == "":
 		return i18n.T("integration.credentialSetupLink", "Unused setup link")
 	default:
 		return i18n.T("integration.credentialMethod", "Sign-in method: {{.name}}", "name", name)

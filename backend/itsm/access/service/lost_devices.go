@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/site"
 )
 
@@ -30,9 +31,9 @@ func currentIssuance(records *desk.RecordCache, holder *record.State) record.Ori
 // provider's word linked, because no device saw a secret of it.
 func issuanceBefore(records *desk.RecordCache, holder *record.State, at clock.Stamp) record.Origin {
 	switch {
-	case holder.Kind != connection.KindSignInMethod:
+	case holder.Kind != access.KindSignInMethod:
 		return records.SecretOrigin(holder, secretFields[holder.Kind], at)
-	case len(holder.Shown(connection.FieldLinkHash)) == 0:
+	case len(holder.Shown(access.FieldLinkHash)) == 0:
 		return record.Origin{}
 	}
 	return holder.Created
@@ -82,17 +83,17 @@ func gatewayCredentials(records *desk.RecordCache, person record.ID) []*record.S
 		return nil
 	}
 	methods := slices.DeleteFunc(FindSignInMethods(records, person), func(method *record.State) bool {
-		return method.Text(connection.FieldMethodType) == "" || connection.IsPhone(method)
+		return method.Text(access.FieldMethodType) == "" || access.IsPhone(method)
 	})
-	return append(methods, slices.DeleteFunc(records.Find(connection.KindToken, nil), func(token *record.State) bool {
-		return token.Ref(connection.FieldActsAs) != person || token.Text(connection.FieldRights) != connection.ReadWrite
+	return append(methods, slices.DeleteFunc(records.Find(access.KindToken, nil), func(token *record.State) bool {
+		return token.Ref(access.FieldActsAs) != person || token.Text(access.FieldRights) != access.ReadWrite
 	})...)
 }
 
 // findRevokedCredentials returns the credentials that losses revoke, with one entry for all of a person's sign-in codes on a device.
 func findRevokedCredentials(records *desk.RecordCache, losses *desk.Losses) (all []Credential) {
 	for _, holder := range secretHolders(records) {
-		if !(connection.IsPhone(holder) && connection.IsRevoked(holder)) && losses.Revokes(currentIssuance(records, holder)) {
+		if !(access.IsPhone(holder) && access.IsRevoked(holder)) && losses.Revokes(currentIssuance(records, holder)) {
 			all = append(all, secretCredential(holder))
 		}
 	}
@@ -114,7 +115,7 @@ func findRevokedCredentials(records *desk.RecordCache, losses *desk.Losses) (all
 // listIssuedCredentials returns what would be revoked together with a device if it were lost. It omits expired links.
 func listIssuedCredentials(r *site.ReadContext, device record.DeviceID) (list []site.IssuedCredential) {
 	for _, c := range findRevokedCredentials(r.Cache, r.Cache.LossOf(device, r.Device)) {
-		if c.Holder.Kind != connection.KindSignInMethod || !isUnused(r.Desk, c.Holder) || connection.IsOpenLink(c.Holder, r.AsOf) {
+		if c.Holder.Kind != access.KindSignInMethod || !isUnused(r.Desk, c.Holder) || access.IsOpenLink(c.Holder, r.AsOf) {
 			list = append(list, site.IssuedCredential{ID: c.Key(), Label: c.Label(), Person: r.Ref(c.Person)})
 		}
 	}

@@ -1,55 +1,52 @@
-// Package service turns incoming mail into tickets, replies and notes, and finds the pages, updates and emails that are still to be sent.
-// It also guards the settings of connections, and the addresses, API tokens and devices by which people sign in.
-// The area's views are computed here too.
+// Package service decides who gets in, and with whose authority: it guards the addresses, sign-in methods, phones, API tokens and devices
+// by which people sign in, revokes the credentials of leavers and lost devices, and limits a connection to what its author may do.
 package service
 
 import (
+	"context"
 	"maps"
 	"slices"
+	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/site"
 )
 
-// Module returns what the integration area adds to the desk.
+// Module returns what the access area adds to the desk.
 func Module() desk.Module {
-	rules := signInRules()
-	for _, kind := range connection.DirectoryKinds() {
-		rules[kind] = desk.KindRules{Permission: directoryPermission}
-	}
-	rules[connection.KindMail] = desk.KindRules{Permission: spamPermission}
 	return desk.Module{
-		Kinds:  append(connection.Kinds(), channel.Definition()),
-		Rules:  rules,
+		Kinds:  access.Kinds(),
+		Rules:  signInRules(),
 		Fields: desk.FieldRules{Credentials: slices.Sorted(maps.Values(secretFields))},
 		Guards: []desk.Guard{
 			{Stage: desk.Ownership, Check: guardIssuers},
-			{Stage: desk.ProtectedFacts, Check: guardSignIn}, {Stage: desk.EachMutation, Check: guardBrowserSettings},
-			// The first stage also covers imports, and the second one records that the same edit creates.
-			{Stage: desk.Ownership, Check: guardAlertLog}, {Stage: desk.EachMutation, Check: guardAlertLog},
-			{Stage: desk.ProtectedFacts, Check: guardMappedDirectory}, {Stage: desk.EachMutation, Check: guardTokenKinds},
-			{Stage: desk.ProtectedFacts, Check: guardTokenPerson}, {Stage: desk.ProtectedFacts, Check: guardIdentities},
-			{Stage: desk.ProtectedFacts, Check: guardDevices}, {Stage: desk.ProtectedFacts, Check: guardMail},
-			{Stage: desk.ProtectedFacts, Check: guardAliases}, {Stage: desk.EachMutation, Check: guardSpam},
-			{Stage: desk.EachMutation, Check: guardMailboxAlias}, {Stage: desk.Authorisation, Check: guardReusedID},
+			{Stage: desk.ProtectedFacts, Check: guardSignIn}, {Stage: desk.ProtectedFacts, Check: guardTokenPerson},
+			{Stage: desk.ProtectedFacts, Check: guardIdentities}, {Stage: desk.ProtectedFacts, Check: guardDevices},
+			{Stage: desk.ProtectedFacts, Check: guardAliases},
+			{Stage: desk.EachMutation, Check: guardBrowserSettings}, {Stage: desk.EachMutation, Check: guardTokenKinds},
 		},
-		Jobs: []desk.Job{mailboxTeamJob()},
-		Effects: []desk.Effect{
-			{Stage: desk.BeforeDerivedFields, Derive: recordFormerSenders}, {Stage: desk.AfterEdit, Derive: trackCredentials},
-		},
+		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: trackCredentials}},
 
-		IsRedundant: func(d *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
-			if overtaken, err := followsRelease(r, e); overtaken || err != nil {
-				return overtaken, err
-			}
-			return repeatsMail(d, r, e)
-		},
 		Gateway:              &desk.GatewayAccess{Note: noteSignIn, Origins: signInOrigins},
 		UnconfirmedApprovers: unconfirmedApprovers,
 		AutomatedWriters: func(records *desk.RecordCache) []desk.AutomatedWriter {
 			return append(connectionWriters(records), possibleAliases(records)...)
 		},
 	}
+}
+
+// Extension returns what the area tells the generic views and operations about its records.
+func Extension() site.Extension {
+	return site.Extension{Delays: listDelays, Checks: leaverCredentialChecks, IssuedCredentials: listIssuedCredentials}
+}
+
+// listDelays names the portal, if there is one, as something that waits for a leader.
+func listDelays(_ context.Context, r *site.ReadContext, _ time.Time) (all []site.Delay, _ error) {
+	if ActivePortal(r.Cache) != nil {
+		label := i18n.T("integration.delayPortal", "Tickets and approvals from the self-service portal")
+		all = append(all, site.Delay{Key: "portal", Label: label})
+	}
+	return all, r.Cache.Err()
 }

@@ -12,7 +12,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/site"
 )
 
@@ -31,11 +32,11 @@ type PhonePairing struct {
 }
 
 // MissingForPhone returns the value of PairedPhones.Missing for a person. access is nil if browser access is off.
-func MissingForPhone(r *site.ReadContext, access *record.State, person record.ID) string {
+func MissingForPhone(r *site.ReadContext, settings *record.State, person record.ID) string {
 	switch {
-	case access == nil:
+	case settings == nil:
 		return "browserAccess"
-	case !connection.AllowsPhones(access):
+	case !access.AllowsPhones(settings):
 		return "phones"
 	case !MayUseBrowser(r.Desk, r.Cache.Get(person)):
 		return "role"
@@ -49,25 +50,25 @@ func CreatePairingLink(ctx context.Context, r *site.ReadContext, id string) (Pai
 	if err != nil {
 		return PairingLink{}, err
 	}
-	access := ActiveBrowserAccess(r.Cache)
-	if MissingForPhone(r, access, person.ID) != "" {
+	settings := ActiveBrowserAccess(r.Cache)
+	if MissingForPhone(r, settings, person.ID) != "" {
 		return PairingLink{}, fault.New(fault.Invalid, "api.createPairingLink", i18n.T(
 			"integration.noPhoneAccess",
 			"Set up browser access under Integrations, allow phones there, and give this person an agent or approver role.",
 		))
 	}
-	until := r.AsOf.Add(connection.PairingLinkLifetime)
-	token, err := saveLink(ctx, r, person.ID, until, connection.HashPairingToken)
+	until := r.AsOf.Add(access.PairingLinkLifetime)
+	token, err := saveLink(ctx, r, person.ID, until, access.HashPairingToken)
 	if err != nil {
 		return PairingLink{}, err
 	}
-	address := connection.BrowserOrigin(access.Text(connection.FieldURL)).String() + connection.PhonePath + "#/pair/" + token
+	address := access.BrowserOrigin(settings.Text(connection.FieldURL)).String() + access.PhonePath + "#/pair/" + token
 	code, err := qr.Encode(address, qr.M)
 	if err != nil {
 		return PairingLink{}, err
 	}
 	return PairingLink{
-		Phone: connection.TokenRecord(token).String(), URL: address, Until: until,
+		Phone: access.TokenRecord(token).String(), URL: address, Until: until,
 		QRCode: "data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG()),
 	}, nil
 }
@@ -76,11 +77,11 @@ func CreatePairingLink(ctx context.Context, r *site.ReadContext, id string) (Pai
 func OwnPairing(ctx context.Context, v *site.Services) (PhonePairing, error) {
 	principal, _ := site.PrincipalFrom(ctx)
 	records := v.Desk.CommittedRecords()
-	access, phone := ActiveBrowserAccess(records), records.Get(principal.Phone)
-	if access == nil || phone == nil {
+	settings, phone := ActiveBrowserAccess(records), records.Get(principal.Phone)
+	if settings == nil || phone == nil {
 		return PhonePairing{}, records.Err()
 	}
-	return PhonePairing{Name: phone.Text(trait.FieldTitle), Expires: connection.PhoneExpiry(access, phone)}, nil
+	return PhonePairing{Name: phone.Text(trait.FieldTitle), Expires: access.PhoneExpiry(settings, phone)}, nil
 }
 
 // PairedPhones lists the phones that have not been revoked.
@@ -101,18 +102,18 @@ type PairedPhone struct {
 
 // ListPhones returns everybody's phones. Like the list of devices, it is no secret from colleagues.
 func ListPhones(_ context.Context, r *site.ReadContext) (PairedPhones, error) {
-	access := ActiveBrowserAccess(r.Cache)
-	list := PairedPhones{Missing: MissingForPhone(r, access, r.Actor.Person), Phones: []PairedPhone{}}
+	settings := ActiveBrowserAccess(r.Cache)
+	list := PairedPhones{Missing: MissingForPhone(r, settings, r.Actor.Person), Phones: []PairedPhone{}}
 	for _, phone := range FindPairedPhones(r.Cache) {
 		person := phone.Ref(identity.FieldPerson)
 		view := PairedPhone{
-			ID: phone.ID.String(), Name: phone.Text(trait.FieldTitle), Person: r.Ref(person), Paired: connection.PairedAt(phone),
+			ID: phone.ID.String(), Name: phone.Text(trait.FieldTitle), Person: r.Ref(person), Paired: access.PairedAt(phone),
 		}
 		if phone.Created.Author != person {
 			view.Issuer = r.Ref(phone.Created.Author)
 		}
-		if MissingForPhone(r, access, person) == "" {
-			view.Expires = connection.PhoneExpiry(access, phone)
+		if MissingForPhone(r, settings, person) == "" {
+			view.Expires = access.PhoneExpiry(settings, phone)
 		}
 		list.Phones = append(list.Phones, view)
 	}

@@ -19,7 +19,7 @@ import (
 // isProtectedFrom reports whether somebody with the given roles would gain by signing in as a person: an agent's permissions, an
 // approver's vote, or restricted records. Inactive people count, because they can be reactivated.
 func isProtectedFrom(records *desk.RecordCache, roles []string, person *record.State) bool {
-	return hasAgentOrApproverRole(records.Desk().Rulebook(), person) && permissionBeyond(records, roles, person) != "" ||
+	return HasAgentOrApproverRole(records.Desk().Rulebook(), person) && permissionBeyond(records, roles, person) != "" ||
 		belongsToConfidentialTeam(records, person) || isApprover(records, person) || isApproversDeputy(records, person) ||
 		isNamedIn(records, trait.FieldCaller, person, func(state *record.State) bool {
 			return state.RestrictedTo() != record.ID{} && state.Ref(trait.FieldCaller) == person.ID

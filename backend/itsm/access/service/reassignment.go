@@ -1,31 +1,25 @@
-package connector
+package service
 
 import (
 	"context"
-	"slices"
 
-	"holdfast/backend/core/limit"
+	"holdfast/backend/scheduler"
 )
 
 // rerouteApprovals passes the pending approvals of inactive people on to others, and routes those without an approver.
-func (c *Connector) rerouteApprovals(ctx context.Context) error {
-	drafts, err := c.desk.Approvals().RerouteEdits()
+func rerouteApprovals(ctx context.Context, p *scheduler.Poller) error {
+	drafts, err := p.Desk.Approvals().RerouteEdits()
 	if err != nil {
 		return err
 	}
-	return c.commit(ctx, drafts...)
+	return p.Commit(ctx, drafts...)
 }
 
 // unassignOutsiders removes the assignees of restricted records who have left the team.
-func (c *Connector) unassignOutsiders(ctx context.Context) error {
-	drafts, err := c.desk.Restrictions().OutsiderEdits()
+func unassignOutsiders(ctx context.Context, p *scheduler.Poller) error {
+	drafts, err := p.Desk.Restrictions().OutsiderEdits()
 	if err != nil {
 		return err
 	}
-	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
-		if err := c.commit(ctx, batch...); err != nil {
-			return err
-		}
-	}
-	return nil
+	return p.CommitInBatches(ctx, drafts)
 }

@@ -8,7 +8,9 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 )
 
 // signInRules returns the permission rules of two kinds. Editing the settings of browser access needs the permission to grant roles.
@@ -16,7 +18,7 @@ import (
 func signInRules() map[string]desk.KindRules {
 	return map[string]desk.KindRules{
 		connection.KindBrowserAccess: {Permission: func(*record.Mutation) string { return policy.RoleGrant }},
-		connection.KindSignInMethod:  {IsUnrestricted: func(m *record.Mutation) bool { return !m.Op.Redacts() }},
+		access.KindSignInMethod:      {IsUnrestricted: func(m *record.Mutation) bool { return !m.Op.Redacts() }},
 	}
 }
 
@@ -29,7 +31,7 @@ func guardSignIn(c *desk.GuardContext) (*record.Reason, error) {
 		var reason *record.Reason
 		switch {
 		case m.Op.Redacts() && kind != connection.KindDirectory:
-		case kind == connection.KindSignInMethod:
+		case kind == access.KindSignInMethod:
 			reason = checkSignInMethod(c, state, m)
 		case c.IsAdministrator:
 		case state != nil && redirectsSignIn(c.Records, state, m):
@@ -50,7 +52,7 @@ func guardSignIn(c *desk.GuardContext) (*record.Reason, error) {
 // guardBrowserSettings refuses an invalid value for a setting of browser access.
 func guardBrowserSettings(c *desk.GuardContext) (*record.Reason, error) {
 	m := c.Mutation
-	problem := connection.ValidateBrowserSetting(m.Field, m.Value)
+	problem := access.ValidateBrowserSetting(m.Field, m.Value)
 	if problem.IsZero() || m.Op == record.OpRemove || m.Op.Redacts() {
 		return nil, nil
 	}
@@ -68,7 +70,7 @@ func guardBrowserSettings(c *desk.GuardContext) (*record.Reason, error) {
 // Only nodes write credentials. state is nil if the edit creates the record.
 func checkSignInMethod(c *desk.GuardContext, state *record.State, m *record.Mutation) *record.Reason {
 	owner := c.Author
-	linkFields := []string{identity.FieldTitle, identity.FieldPerson, connection.FieldLinkHash, connection.FieldLinkUntil}
+	linkFields := []string{identity.FieldTitle, identity.FieldPerson, access.FieldLinkHash, access.FieldLinkUntil}
 	switch {
 	case state != nil && (m.Op == record.OpArchive || m.Op == record.OpSettle && m.Field == "") && len(m.With) == 0,
 		state != nil && reissues(state, m) && !isUnused(c.Desk, state):
@@ -93,11 +95,11 @@ func checkSignInMethod(c *desk.GuardContext, state *record.State, m *record.Muta
 func redirectsSignIn(records *desk.RecordCache, state *record.State, m *record.Mutation) bool {
 	switch state.Kind {
 	case identity.Person:
-		return desk.Overwrites(state, m, matchedFields...) && hasAgentOrApproverRole(records.Desk().Rulebook(), state) &&
+		return desk.Overwrites(state, m, matchedFields...) && HasAgentOrApproverRole(records.Desk().Rulebook(), state) &&
 			len(records.Find(connection.KindBrowserAccess, nil)) > 0
 	case connection.KindDirectory:
-		usesIt := func(access *record.State) bool { return access.Ref(connection.FieldDirectory) == state.ID }
-		return desk.Overwrites(state, m, connection.FieldURL, connection.FieldCertificate, connection.FieldBase, connection.FieldFilter) &&
+		usesIt := func(settings *record.State) bool { return settings.Ref(access.FieldDirectory) == state.ID }
+		return desk.Overwrites(state, m, connection.FieldURL, connection.FieldCertificate, directory.FieldBase, directory.FieldFilter) &&
 			slices.ContainsFunc(records.Find(connection.KindBrowserAccess, nil), usesIt)
 	}
 	return false

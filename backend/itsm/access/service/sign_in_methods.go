@@ -14,7 +14,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
 )
@@ -27,11 +28,11 @@ type SetupLink struct {
 
 // SignInAddress returns the URL of the sign-in page, or "" if browser access is off or the person has no agent or approver role.
 func SignInAddress(r *site.ReadContext, person *record.State) string {
-	access := ActiveBrowserAccess(r.Cache)
-	if access == nil || !MayUseBrowser(r.Desk, person) {
+	settings := ActiveBrowserAccess(r.Cache)
+	if settings == nil || !MayUseBrowser(r.Desk, person) {
 		return ""
 	}
-	return connection.BrowserOrigin(access.Text(connection.FieldURL)).String() + connection.SignInPath
+	return access.BrowserOrigin(settings.Text(connection.FieldURL)).String() + access.SignInPath
 }
 
 // CreateSetupLink saves the hash of a new setup link and returns the link.
@@ -46,8 +47,8 @@ func CreateSetupLink(ctx context.Context, r *site.ReadContext, id string) (Setup
 			"integration.noBrowserAccess", "Set up browser access under Integrations, and give this person an agent or approver role.",
 		))
 	}
-	until := r.AsOf.Add(connection.SetupLinkLifetime)
-	token, err := saveLink(ctx, r, person.ID, until, connection.HashLinkToken)
+	until := r.AsOf.Add(access.SetupLinkLifetime)
+	token, err := saveLink(ctx, r, person.ID, until, access.HashLinkToken)
 	return SetupLink{URL: address + "setup/" + token, Until: until}, err
 }
 
@@ -57,10 +58,10 @@ func saveLink(ctx context.Context, r *site.ReadContext, person record.ID, until 
 	if err != nil {
 		return "", err
 	}
-	token := connection.FormatToken(id, rand.Text())
-	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: id, Kind: connection.KindSignInMethod, Fields: map[string]record.Value{
-		identity.FieldPerson: record.Ref(person), connection.FieldLinkHash: hash(token),
-		connection.FieldLinkUntil: record.Instant(clock.At(until)),
+	token := access.FormatToken(id, rand.Text())
+	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: id, Kind: access.KindSignInMethod, Fields: map[string]record.Value{
+		identity.FieldPerson: record.Ref(person), access.FieldLinkHash: hash(token),
+		access.FieldLinkUntil: record.Instant(clock.At(until)),
 	}})
 	return token, err
 }
@@ -89,16 +90,16 @@ func ListSignInMethods(ctx context.Context, r *site.ReadContext, id string) (Sig
 	list := SignInMethods{Address: SignInAddress(r, person), Methods: []SignInMethod{}}
 	for _, method := range FindSignInMethods(r.Cache, person.ID) {
 		view := SignInMethod{
-			ID: method.ID.String(), Type: method.Text(connection.FieldMethodType), Name: method.Text(trait.FieldTitle),
+			ID: method.ID.String(), Type: method.Text(access.FieldMethodType), Name: method.Text(trait.FieldTitle),
 			Created: method.Created.At.Time(), Creator: r.Ref(method.Created.Author),
 		}
-		if connection.IsOpenLink(method, r.AsOf) {
+		if access.IsOpenLink(method, r.AsOf) {
 			view.Type = "link"
-			if connection.IsPairingLink(method) {
+			if access.IsPairingLink(method) {
 				view.Type = "pairingLink"
 			}
 		}
-		if view.Type != "" && !connection.IsPhone(method) {
+		if view.Type != "" && !access.IsPhone(method) {
 			list.Methods = append(list.Methods, view)
 		}
 	}

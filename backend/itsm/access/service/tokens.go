@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
@@ -29,8 +29,8 @@ type TokenAccess struct {
 func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, error) {
 	const op = "program.ScriptOf"
 	records := d.CommittedRecords()
-	state := records.Get(connection.TokenRecord(token))
-	if !alert.IsTokenValid(connection.KindToken, state, token, now) {
+	state := records.Get(access.TokenRecord(token))
+	if !alert.IsTokenValid(access.KindToken, state, token, now) {
 		return TokenAccess{}, fault.New(
 			fault.Forbidden, op,
 			i18n.T(
@@ -39,7 +39,7 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, err
 			),
 		)
 	}
-	person := records.Get(state.Ref(connection.FieldActsAs))
+	person := records.Get(state.Ref(access.FieldActsAs))
 	if person == nil || !identity.IsActive(person) {
 		return TokenAccess{}, fault.New(
 			fault.Forbidden, op,
@@ -64,17 +64,17 @@ func AuthorizeToken(d *desk.Desk, token string, now time.Time) (TokenAccess, err
 		return TokenAccess{}, err
 	}
 	return TokenAccess{
-		Token: state.ID, Person: person.ID, Write: state.Text(connection.FieldRights) == connection.ReadWrite, issuers: issuers,
-		Kinds: state.Texts(connection.FieldTokenKinds), Restricted: state.Shown(connection.FieldSeesRestricted).AsFlag(),
+		Token: state.ID, Person: person.ID, Write: state.Text(access.FieldRights) == access.ReadWrite, issuers: issuers,
+		Kinds: state.Texts(access.FieldTokenKinds), Restricted: state.Shown(access.FieldSeesRestricted).AsFlag(),
 	}, nil
 }
 
 // lesserIssuers returns who generated a token's secret and who chose its person afterwards, except administrators and that person.
 func lesserIssuers(records *desk.RecordCache, token *record.State) (issuers []*record.State) {
 	secret := token.Origin(alert.FieldToken)
-	for _, origin := range []record.Origin{secret, token.Origin(connection.FieldActsAs)} {
+	for _, origin := range []record.Origin{secret, token.Origin(access.FieldActsAs)} {
 		issuer := records.Get(origin.Author)
-		if issuer != nil && origin.At >= secret.At && issuer.ID != token.Ref(connection.FieldActsAs) &&
+		if issuer != nil && origin.At >= secret.At && issuer.ID != token.Ref(access.FieldActsAs) &&
 			!hasAdministratorRole(records, issuer) {
 			issuers = append(issuers, issuer)
 		}
@@ -110,7 +110,7 @@ func (a TokenAccess) CheckDrafts(d *desk.Desk, drafts []record.Draft) error {
 // can be removed.
 func guardTokenKinds(c *desk.GuardContext) (*record.Reason, error) {
 	m := c.Mutation
-	if m.Field != connection.FieldTokenKinds || m.Op != record.OpAdd {
+	if m.Field != access.FieldTokenKinds || m.Op != record.OpAdd {
 		return nil, nil
 	}
 	if _, known := c.Desk.Kinds().Kind(m.Value.AsText()); known {
@@ -128,7 +128,7 @@ func guardTokenKinds(c *desk.GuardContext) (*record.Reason, error) {
 func guardTokenPerson(c *desk.GuardContext) (*record.Reason, error) {
 	for i := range c.Mutations {
 		m := &c.Mutations[i]
-		if c.IsAdministrator || m.Op == record.OpArchive || c.KindOf(m.Record) != connection.KindToken {
+		if c.IsAdministrator || m.Op == record.OpArchive || c.KindOf(m.Record) != access.KindToken {
 			continue
 		}
 		for _, person := range peopleOfToken(c, m) {
@@ -147,12 +147,12 @@ func guardTokenPerson(c *desk.GuardContext) (*record.Reason, error) {
 // peopleOfToken returns the people as whom an API token may act before and after a mutation.
 func peopleOfToken(c *desk.GuardContext, m *record.Mutation) (people []*record.State) {
 	for _, pair := range m.Pairs() {
-		if pair.Field == connection.FieldActsAs {
+		if pair.Field == access.FieldActsAs {
 			people = append(people, c.Records.Get(pair.Value.AsRef()))
 		}
 	}
 	if token := c.Existing(m.Record); token != nil {
-		for _, held := range token.Fields[connection.FieldActsAs].Values {
+		for _, held := range token.Fields[access.FieldActsAs].Values {
 			people = append(people, c.Records.Get(held.Value.AsRef()))
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	catalogservice "holdfast/backend/itsm/catalog/service"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
@@ -52,7 +52,7 @@ func submitForm(ctx context.Context, r *site.ReadContext, in *catalogservice.Req
 	if err != nil {
 		return none, err
 	}
-	return integrationservice.BuildTicketView(ctx, r.Services, state)
+	return mailservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // IncompleteAnswers is the current version of a request's form, with the answers that are still valid.
@@ -92,5 +92,5 @@ func completeAnswers(ctx context.Context, r *site.ReadContext, in *completeAnswe
 	if request, err = catalogservice.CompleteAnswers(ctx, r.Desk, r.Actor, request, in.Body.Answers); err != nil {
 		return none, err
 	}
-	return integrationservice.BuildTicketView(ctx, r.Services, request)
+	return mailservice.BuildTicketView(ctx, r.Services, request)
 }

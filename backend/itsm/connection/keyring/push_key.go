@@ -1,4 +1,4 @@
-package connector
+package keyring
 
 import (
 	"context"
@@ -9,16 +9,17 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/remote/channels"
+	"holdfast/backend/scheduler"
 )
 
 // createPushKey generates the key that signs push messages once Web Push is allowed, and encrypts it for the nodes. Every phone must
 // subscribe again to a new key, so it replaces one only if all nodes that could read it are gone, as after a recovery.
-func (c *Connector) createPushKey(ctx context.Context) error {
-	records := c.desk.CommittedRecords()
-	access := integrationservice.PushAccess(records)
+func (k *Keyring) createPushKey(ctx context.Context, p *scheduler.Poller) error {
+	records := k.Desk.CommittedRecords()
+	access := pagingservice.PushAccess(records)
 	if access == nil {
 		return records.Err()
 	}
@@ -30,11 +31,11 @@ func (c *Connector) createPushKey(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sealed, err := c.EncryptSecret(holder, key)
+	sealed, err := k.EncryptSecret(holder, key)
 	if err != nil {
 		return err
 	}
-	return c.upsert(ctx, desk.Creation{ID: connection.SecretID(holder.ID), Kind: connection.KindSecret, Fields: map[string]record.Value{
+	return p.Upsert(ctx, desk.Creation{ID: connection.SecretID(holder.ID), Kind: connection.KindSecret, Fields: map[string]record.Value{
 		trait.FieldTitle: access.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(access.ID), connection.FieldSealed: sealed,
 	}})
 }

@@ -1,4 +1,4 @@
-package service
+package overview
 
 import (
 	"cmp"
@@ -8,8 +8,13 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/clouddirectory"
 	"holdfast/backend/site"
@@ -35,8 +40,8 @@ func SetSecret(ctx context.Context, r *site.ReadContext, recordID string, in *Co
 		return generated, r.NotFoundError(ctx, op, id)
 	case in.Relay:
 		return generated, StoreRelaySecret(ctx, r, conn, in.Secret)
-	case conn.Kind == connection.KindToken:
-		generated.Secret = connection.FormatToken(id, rand.Text())
+	case conn.Kind == access.KindToken:
+		generated.Secret = access.FormatToken(id, rand.Text())
 		_, err = r.Edit(ctx, id, "edit", conn.SetMutation(alert.FieldToken, alert.HashToken(generated.Secret)))
 		return generated, err
 	case conn.Kind == connection.KindChannel:
@@ -52,5 +57,29 @@ func SetSecret(ctx context.Context, r *site.ReadContext, recordID string, in *Co
 			fault.Invalid, op, i18n.T("integration.secretRequired", "Select a mailbox, directory or portal, and enter its secret."),
 		)
 	}
-	return generated, StoreSecret(ctx, r, conn, cmp.Or(generated.Secret, in.Secret))
+	return generated, connectionservice.StoreSecret(ctx, r, conn, cmp.Or(generated.Secret, in.Secret))
+}
+
+// StoreRelaySecret encrypts and saves the password of a mailbox's relay.
+func StoreRelaySecret(ctx context.Context, r *site.ReadContext, mailbox *record.State, password string) error {
+	if !connection.HasRelay(mailbox) || password == "" {
+		return fault.New(
+			fault.Invalid, "api.setSecret",
+			i18n.T("integration.relayRequired", "Enter the mailbox's SMTP relay first, and then the relay's password."),
+		)
+	}
+	drafts, err := connectionservice.HolderSecretDrafts(r, mailbox, connection.RelayOf(mailbox), password)
+	if err != nil {
+		return err
+	}
+	return connectionservice.SaveAsOneEdit(ctx, r, drafts)
+}
+
+// StoreChannelSecret checks and saves a new credential for the channel with the record state.
+func StoreChannelSecret(ctx context.Context, r *site.ReadContext, state *record.State, credential string) error {
+	secret := pagingservice.NewChannelSecret(credential)
+	if err := channel.ConfigOf(state).Type.ValidateCredential(secret.Credential); err != nil {
+		return err
+	}
+	return connectionservice.StoreSecret(ctx, r, state, secret.Encode())
 }

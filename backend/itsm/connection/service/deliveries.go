@@ -1,16 +1,16 @@
 package service
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/people/notification"
-	"holdfast/backend/itsm/ticket"
+	"holdfast/backend/site"
 )
 
 // silentActions are the actions that trigger no notifications.
@@ -37,37 +37,24 @@ func EditsSince(d *desk.Desk, id record.ID, since time.Time) (edits []record.Edi
 	return edits
 }
 
-// IsSubscribed reports whether a webhook wants events for a kind. A webhook that lists no kinds gets those of tickets.
-func IsSubscribed(d *desk.Desk, hook *record.State, kindName string) bool {
-	kind, known := d.Kinds().Kind(kindName)
-	wanted := hook.Texts(connection.FieldKinds)
-	return len(wanted) == 0 && ticket.IsTicket(kindName) ||
-		known && slices.ContainsFunc(wanted, func(word string) bool { return connection.MatchesKind(word, kind) })
+// MailDeliveryID returns the id of the delivery record by which the leader mails a notice.
+func MailDeliveryID(n *notification.Notice) record.ID {
+	return uuid.NewSHA1(n.Source, []byte(n.Person.String()+n.Key()))
 }
 
-// MayReport reports whether a webhook may be told about a record: it is unrestricted, or the webhook lists its team.
-func MayReport(hook, state *record.State) bool {
-	team := state.RestrictedTo()
-	return !state.IsPlaceholder() && (team == record.ID{} || slices.Contains(hook.Refs(connection.FieldHookTeams), team))
-}
-
-// ShouldMail reports whether a notice about a record is sent by mail. The recipient must have an address and want that type of notice. No
-// receipt is sent if the mail that opened the ticket came from a file or is marked as wanting none, and only agents are mailed about
-// mentions and about entries that arrived by mail, which the external participants already have. Nobody is notified of a reply that they
-// receive as one of its own recipients.
-func ShouldMail(records *desk.RecordCache, notice *notification.Notice, about *record.State) bool {
-	person := records.Desk().Records().Get(notice.Person) // a new sender may be committed a moment after their ticket
-	switch {
-	case identity.Address(person) == "" || !notification.PreferencesOf(person).IsEnabled(notification.ByMail, notice.Category()):
-		return false
-	case isAddressedDirectly(records, notice, about, person):
-		return false
-	case notice.Occasion == notification.Receipt:
-		first := cmp.Or(records.Referring(connection.KindMail, connection.FieldAbout, about.ID)...)
-		if first == nil || first.Created.Edit != about.Created.Edit {
-			return !isFromMailFile(records.Desk(), about)
-		}
-		return !first.Shown(connection.FieldNoReceipt).AsFlag()
+// MailDeliveryStatus returns the status, such as waiting or sent, of the email that the leader has queued for a notice, or "" if this
+// device knows of none.
+func MailDeliveryStatus(records *desk.RecordCache, n *notification.Notice) string {
+	if delivery := records.Get(MailDeliveryID(n)); delivery != nil {
+		return delivery.Text(connection.FieldDeliveryStatus)
 	}
-	return !notice.Mailed && notice.Occasion != notification.Mention || records.Desk().IsAgent(notice.Person)
+	return ""
+}
+
+// CountWaiting counts the deliveries that the leader has queued for the connections and not sent.
+func CountWaiting(r *site.ReadContext, connections []*record.State) (count int) {
+	for _, state := range connections {
+		count += len(r.Tables.For(connection.KindDelivery).Matching(connection.WaitingDeliveriesFilter(state.ID)))
+	}
+	return count
 }

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 )
 
 // OutgoingMailboxes returns the mailboxes that can send, including paused ones, oldest first.
@@ -25,13 +25,3 @@ func SendingMailbox(records *desk.RecordCache) *record.State {
 // HasOutgoingMailbox reports whether email is accepted for sending. A paused mailbox counts, because its email waits until it is resumed.
 // What cannot wait, such as a page, needs a SendingMailbox.
 func HasOutgoingMailbox(records *desk.RecordCache) bool { return len(OutgoingMailboxes(records)) > 0 }
-
-// SignInMailbox returns the oldest active mailbox that may send a person's link to a portal, or nil. person is nil for a new address.
-func SignInMailbox(records *desk.RecordCache, portal, person *record.State) *record.State {
-	for _, mailbox := range OutgoingMailboxes(records) {
-		if connection.IsActive(mailbox) && MaySignIn(records, person, portal, mailbox) {
-			return mailbox
-		}
-	}
-	return nil
-}

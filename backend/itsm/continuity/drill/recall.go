@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/plan"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/channel"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/staffalert"
@@ -97,6 +97,6 @@ func (r *Runner) editedHere(records *desk.RecordCache, kind string) (edited []*r
 // channelsOf returns the active channels of which a device is an emergency sender or has the modem.
 func channelsOf(records *desk.RecordCache, device record.ID) []channel.Config {
 	return slices.DeleteFunc(channel.Active(records.Find(channel.Kind, nil)), func(c channel.Config) bool {
-		return !slices.ContainsFunc(integrationservice.SendersOf(records, c), func(s *record.State) bool { return s.ID == device })
+		return !slices.ContainsFunc(pagingservice.SendersOf(records, c), func(s *record.State) bool { return s.ID == device })
 	})
 }

@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/plan"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/scheduler"
 )
 

@@ -6,10 +6,11 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/site"
 )
 
@@ -20,7 +21,7 @@ func listDelays(_ context.Context, r *site.ReadContext, _ time.Time) ([]site.Del
 	for _, state := range r.TentativeRecords() {
 		switch state.Kind {
 		case major.Kind:
-			for _, unsent := range integrationservice.UnsentUpdates(r.Cache, state, r.AsOf) {
+			for _, unsent := range pagingservice.UnsentUpdates(r.Cache, state, r.AsOf) {
 				if unsent.Requesters {
 					updates++
 				}
@@ -40,7 +41,7 @@ func listDelays(_ context.Context, r *site.ReadContext, _ time.Time) ([]site.Del
 			Count: &entries,
 		},
 	}
-	if integrationservice.HasOutgoingMailbox(r.Cache) {
+	if connectionservice.HasOutgoingMailbox(r.Cache) {
 		label := i18n.T("continuity.delayStatusMail", "Emails to status subscribers that are not sent yet")
 		all = append(all, site.Delay{Key: "status_mail", Label: label, Count: &mails})
 	}
@@ -55,7 +56,7 @@ func countStatusMails(r *site.ReadContext, state *record.State) (count int) {
 			continue
 		}
 		for _, person := range subscribers {
-			if !integrationservice.IsMailedByFallback(r.Cache, new(continuityservice.StatusNotice(state.ID, update, person))) {
+			if !pagingservice.IsMailedByFallback(r.Cache, new(continuityservice.StatusNotice(state.ID, update, person))) {
 				count++
 			}
 		}
@@ -65,7 +66,7 @@ func countStatusMails(r *site.ReadContext, state *record.State) (count int) {
 
 // unsentRecipients converts to API form the recipients to whom a major incident update has not been sent yet: requesters, the status page
 // and notification channels.
-func unsentRecipients(r *site.ReadContext, unsent integrationservice.UnsentUpdate) *UnsentUpdate {
+func unsentRecipients(r *site.ReadContext, unsent pagingservice.UnsentUpdate) *UnsentUpdate {
 	view := &UnsentUpdate{Requesters: unsent.Requesters, StatusPage: unsent.StatusPage, Channels: []site.Ref{}}
 	for _, id := range unsent.Channels {
 		view.Channels = append(view.Channels, *r.Ref(id))

@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/outage"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/channel"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -63,15 +63,15 @@ func getMajor(_ context.Context, r *site.ReadContext, state *record.State) (Majo
 	view.Public = slices.ContainsFunc(continuityservice.MajorOutages(r.Cache, state), func(linked *record.State) bool {
 		return !outage.FromRecord(linked).HasEnded(r.AsOf)
 	})
-	for _, config := range integrationservice.UpdateChannels(channel.Active(r.Cache.Find(channel.Kind, nil))) {
+	for _, config := range pagingservice.UpdateChannels(channel.Active(r.Cache.Find(channel.Kind, nil))) {
 		view.Channels = append(view.Channels, config.Name)
 	}
 	if ticketState := r.Cache.Get(incident); ticketState != nil {
 		view.DefaultHeading = r.Desk.NameOf(ticketState.Ref(trait.FieldService))
 	}
 	for _, proposal := range append(others, state) {
-		sent := integrationservice.ChannelsSentThrough(r.Cache, proposal)
-		unsent := integrationservice.UnsentUpdates(r.Cache, proposal, r.AsOf)
+		sent := pagingservice.ChannelsSentThrough(r.Cache, proposal)
+		unsent := pagingservice.UnsentUpdates(r.Cache, proposal, r.AsOf)
 		for _, u := range major.Updates(proposal) {
 			update := MajorUpdate{At: u.At, By: r.Ref(u.By), Text: u.Text, Tickets: u.Tickets, Public: u.Public, Others: u.Others}
 			for _, id := range sent[u.Edit] {

@@ -1,4 +1,4 @@
-package connector
+package directorysync
 
 import (
 	"cmp"
@@ -7,7 +7,6 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/exchange/imports"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/people"
@@ -31,7 +30,7 @@ func (j *job) syncDevices(ctx context.Context, source deviceSource, apply bool) 
 	if err != nil {
 		return nil, err
 	}
-	importer := imports.Inventories(j.Services)
+	importer := j.Inventories()
 	reconcile := importer.Preview
 	if apply {
 		reconcile = importer.Apply
@@ -64,9 +63,9 @@ func (j *job) inventoriesOf(devices []clouddirectory.Device) (all []*inventory.I
 	if err != nil {
 		return nil, err
 	}
-	site := j.SiteFor(j.desk.CommittedRecords(), j.connection)
+	site := j.SiteFor(j.Desk.CommittedRecords(), j.Connection)
 	for _, device := range devices {
-		user := cmp.Or(book[people.DirectoryID(j.connection.ID, device.UserID)], book.ByAddress(device.UserAddress))
+		user := cmp.Or(book[people.DirectoryID(j.Connection.ID, device.UserID)], book.ByAddress(device.UserAddress))
 		if user != nil && identity.IsActive(user) {
 			device.Rows[0][asset.FieldUser] = user.ID.String()
 		}

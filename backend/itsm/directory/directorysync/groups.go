@@ -1,4 +1,4 @@
-package connector
+package directorysync
 
 import (
 	"context"
@@ -10,7 +10,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
 )
 
@@ -23,7 +24,7 @@ func (j *job) planGroups(
 	listing people.Listing, limits directoryLimits, existing []*record.State, updates []people.Update, run *people.DirectoryRun,
 ) ([]people.GrantChange, error) {
 	records := limits.records
-	mappings := people.DecodeGroupMappings(j.connection.Shown(connection.FieldGroupMappings))
+	mappings := people.DecodeGroupMappings(j.Connection.Shown(directory.FieldGroupMappings))
 	teams := records.Find(identity.Team, nil)
 	for group, grants := range mappings {
 		mappings[group] = slices.DeleteFunc(grants, func(grant identity.Grant) bool {
@@ -31,11 +32,11 @@ func (j *job) planGroups(
 			if team != nil && !slices.Contains(teams, team) {
 				teams = append(teams, team) // an archived team keeps its restricted records, so its members still follow the group
 			}
-			return !j.desk.Rulebook().Policy.Has(grant.Role()) && (team == nil || team.Kind != identity.Team)
+			return !j.Desk.Rulebook().Policy.Has(grant.Role()) && (team == nil || team.Kind != identity.Team)
 		})
 	}
 	plan := people.GroupPlan{
-		Directory: j.connection.ID, Mappings: mappings, Members: listing.Members, Existing: existing, Updates: updates, Teams: teams,
+		Directory: j.Connection.ID, Mappings: mappings, Members: listing.Members, Existing: existing, Updates: updates, Teams: teams,
 		Find: records.Get,
 		Holds: func(name string, person *record.State, change people.GrantChange) bool {
 			isHeld := limits.holdsGrant(person, change)
@@ -62,7 +63,7 @@ func (j *job) applyGroups(ctx context.Context, changes []people.GrantChange, too
 		switch {
 		case !change.Gives && tooManyLose:
 			trouble = connection.TooManyLosingAccess
-		case !change.Gives && j.desk.Rulebook().Policy.May([]string{change.Grant.Role()}, policy.RoleGrant).Allowed:
+		case !change.Gives && j.Desk.Rulebook().Policy.May([]string{change.Grant.Role()}, policy.RoleGrant).Allowed:
 			demotions = append(demotions, change)
 		default:
 			ordinary = append(ordinary, change)
@@ -84,7 +85,7 @@ func (j *job) applyGroups(ctx context.Context, changes []people.GrantChange, too
 // commitGrants commits changes of roles and teams as one system edit for each space. It fails with desk.LastAdministrator instead of
 // removing the last administrator.
 func (j *job) commitGrants(ctx context.Context, changes []people.GrantChange) error {
-	records, bySpace := j.desk.CommittedRecords(), map[record.Space][]record.Mutation{}
+	records, bySpace := j.Desk.CommittedRecords(), map[record.Space][]record.Mutation{}
 	for _, change := range changes {
 		if person := records.Get(change.Person); person != nil {
 			if space, mutations := change.Mutations(person, records.Get(change.Grant.Team())); len(mutations) > 0 {
@@ -98,10 +99,10 @@ func (j *job) commitGrants(ctx context.Context, changes []people.GrantChange) er
 	for space, mutations := range bySpace {
 		draft := desk.SystemDraft(space, desk.ActionDirectory, mutations)
 		draft.OnBehalfOf = j.responsible
-		if err := j.desk.CheckLocally("connector.commitGrants", draft); err != nil {
+		if err := j.Desk.CheckLocally("connector.commitGrants", draft); err != nil {
 			return err
 		}
-		if err := j.commit(ctx, draft); err != nil {
+		if err := j.Commit(ctx, draft); err != nil {
 			return err
 		}
 	}

@@ -1,4 +1,4 @@
-package connector
+package directorysync
 
 import (
 	"maps"
@@ -8,13 +8,13 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/itsm/people"
 )
 
 // directoryLimits finds the changes of one sync that go beyond the directory's authority.
 type directoryLimits struct {
-	integrationservice.Authority
+	accessservice.Authority
 	records *desk.RecordCache
 }
 

@@ -1,11 +1,10 @@
-package connector
+package directorysync
 
 import (
 	"context"
 	"time"
 
-	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/people"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/clouddirectory"
@@ -18,29 +17,20 @@ type directorySource interface {
 	Close() error
 }
 
-// OpenDirectory connects to an LDAP directory with its service account.
-func (c *Connector) OpenDirectory(ctx context.Context, directory *record.State) (*remote.Directory, error) {
-	password, err := c.Secret(directory)
-	if err != nil {
-		return nil, err
-	}
-	return remote.OpenDirectory(ctx, directory, password)
-}
-
 // openSource opens the job's directory. Each run signs in again, because an access token lacks the permissions that were granted after it.
 func (j *job) openSource(ctx context.Context) (directorySource, error) {
-	secret, err := j.Secret(j.connection)
+	secret, err := j.Secret(j.Connection)
 	if err != nil {
 		return nil, err
 	}
-	switch j.connection.Kind {
+	switch j.Connection.Kind {
 	case connection.KindEntra:
-		return clouddirectory.OpenEntra(j.connection, secret, j.entraCache, j.Services.Now())
+		return clouddirectory.OpenEntra(j.Connection, secret, j.entraCache, j.Now())
 	case connection.KindGoogleDirectory:
-		return clouddirectory.OpenGoogle(j.connection, secret)
+		return clouddirectory.OpenGoogle(j.Connection, secret)
 	}
-	directory, err := remote.OpenDirectory(ctx, j.connection, secret)
-	return ldapSource{directory, j.Services.Now()}, err
+	directory, err := remote.OpenDirectory(ctx, j.Connection, secret)
+	return ldapSource{directory, j.Now()}, err
 }
 
 // ldapSource reads an LDAP directory, whose connection ends with the context that opened it.

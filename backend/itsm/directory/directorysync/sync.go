@@ -1,4 +1,4 @@
-package connector
+package directorysync
 
 import (
 	"cmp"
@@ -13,13 +13,11 @@ import (
 	"holdfast/backend/core/wakeup"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
-	peopleservice "holdfast/backend/itsm/people/service"
-	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/remote"
 )
 
@@ -49,7 +47,7 @@ func (j *job) syncDirectory(ctx context.Context) (retryAfter time.Duration, err 
 		return 0, err
 	}
 	defer source.Close()
-	listing, err := source.Read(ctx, people.DecodeGroupMappings(j.connection.Shown(connection.FieldGroupMappings)).Groups())
+	listing, err := source.Read(ctx, people.DecodeGroupMappings(j.Connection.Shown(directory.FieldGroupMappings)).Groups())
 	if err != nil {
 		return 0, err
 	}
@@ -57,7 +55,7 @@ func (j *job) syncDirectory(ctx context.Context) (retryAfter time.Duration, err 
 	if err != nil {
 		return 0, err
 	}
-	if devices, managesDevices := source.(deviceSource); managesDevices && connection.ImportsDevices(j.connection) {
+	if devices, managesDevices := source.(deviceSource); managesDevices && directory.ImportsDevices(j.Connection) {
 		run.Devices, err = j.syncDevices(ctx, devices, run.Applied)
 	}
 	switch {
@@ -70,7 +68,7 @@ func (j *job) syncDirectory(ctx context.Context) (retryAfter time.Duration, err 
 	case run.Held != nil:
 		return 0, j.reportIncompleteRun(ctx, run, connection.ChangesHeld.String(), nil)
 	}
-	return 0, j.reportSuccess(ctx, run)
+	return 0, j.ReportSuccess(ctx, run)
 }
 
 // syncPeople compares a directory's accounts with the person records, and applies the differences. It applies nothing in a dry run or if
@@ -79,26 +77,26 @@ func (j *job) syncDirectory(ctx context.Context) (retryAfter time.Duration, err 
 func (j *job) syncPeople(ctx context.Context, listing people.Listing) (run people.DirectoryRun, trouble i18n.Text, err error) {
 	j.syncingPeople.Lock()
 	defer j.syncingPeople.Unlock()
-	records := j.desk.Records()
+	records := j.Desk.Records()
 	existing := j.existingPeople(records)
 	for _, entry := range listing.Entries {
 		entry.Texts[identity.FieldSite] = cmp.Or(records.SiteNamed(entry.Texts[identity.FieldSite]), records.SiteNamed(entry.Office))
 	}
-	limits := directoryLimits{integrationservice.AuthorityOf(records, j.connection), records}
+	limits := directoryLimits{accessservice.AuthorityOf(records, j.Connection), records}
 	j.responsible = limits.Responsible()
-	grants := people.DecodeGroupMappings(j.connection.Shown(connection.FieldGroupMappings)).GrantsByEntry(listing.Members)
-	run, updates, activeCount := people.PlanSync(j.connection.ID, listing.Entries, existing, people.Limits{
+	grants := people.DecodeGroupMappings(j.Connection.Shown(directory.FieldGroupMappings)).GrantsByEntry(listing.Members)
+	run, updates, activeCount := people.PlanSync(j.Connection.ID, listing.Entries, existing, people.Limits{
 		HeldFields: limits.heldFields,
 		MayLink: func(account people.Entry, person *record.State) bool {
-			return integrationservice.MayLinkAccount(records, account, grants[account.ID], person)
+			return accessservice.MayLinkAccount(records, account, grants[account.ID], person)
 		},
 	})
 	run.Excluded = listing.Excluded
 	changes, err := j.planGroups(listing, limits, existing, updates, &run)
-	if err != nil || !j.connection.Shown(connection.FieldApplyUpdates).AsFlag() {
+	if err != nil || !j.Connection.Shown(directory.FieldApplyUpdates).AsFlag() {
 		return run, trouble, err
 	}
-	leaversMax := max(activeCount/leaversDivisor, 1, int(j.connection.Integer(connection.FieldMaxLeavers)))
+	leaversMax := max(activeCount/leaversDivisor, 1, int(j.Connection.Integer(directory.FieldMaxLeavers)))
 	if run.Leavers.Count > leaversMax {
 		return run, connection.TooManyLeavers, nil
 	}
@@ -125,7 +123,7 @@ func (j *job) commitPeople(ctx context.Context, updates []people.Update) error {
 	for batch := range slices.Chunk(updates, limit.BatchEdits) {
 		var all []record.Draft
 		for _, update := range batch {
-			drafts, err := j.desk.UpsertDrafts(desk.Creation{
+			drafts, err := j.Desk.UpsertDrafts(desk.Creation{
 				ID: update.ID, Kind: identity.Person, Action: desk.ActionDirectory, Fields: update.Fields,
 			})
 			if err != nil {
@@ -136,7 +134,7 @@ func (j *job) commitPeople(ctx context.Context, updates []people.Update) error {
 				all = append(all, draft)
 			}
 		}
-		if err := j.commit(ctx, all...); err != nil {
+		if err := j.Commit(ctx, all...); err != nil {
 			return err
 		}
 	}
@@ -146,7 +144,7 @@ func (j *job) commitPeople(ctx context.Context, updates []people.Update) error {
 // existingPeople returns all people. If the directory takes over from archived ones, their active people are returned without a link.
 func (j *job) existingPeople(records *desk.RecordCache) []*record.State {
 	existing := records.Find(identity.Person, nil)
-	if !j.connection.Shown(connection.FieldTakeOver).AsFlag() {
+	if !j.Connection.Shown(directory.FieldTakeOver).AsFlag() {
 		return existing
 	}
 	for i, person := range existing {
@@ -160,8 +158,8 @@ func (j *job) existingPeople(records *desk.RecordCache) []*record.State {
 // reportIncompleteRun saves the summary of a sync on the connection, together with what kept it from being applied in full, and the
 // server's response if there is one.
 func (j *job) reportIncompleteRun(ctx context.Context, run people.DirectoryRun, trouble string, response error) error {
-	return j.updateProgress(ctx, map[string]record.Value{
-		connection.FieldError: record.Text(trouble), connection.FieldLastResponse: j.sanitiseResponse(response),
+	return j.UpdateProgress(ctx, map[string]record.Value{
+		connection.FieldError: record.Text(trouble), connection.FieldLastResponse: j.SanitiseResponse(response),
 		connection.FieldPosition: connection.EncodePosition(run),
 	})
 }
@@ -173,42 +171,9 @@ func (j *job) withoutLastAdministrator(updates []people.Update) (rest []people.U
 		if !update.Fields[identity.FieldActive].Equal(record.Flag(false)) {
 			continue
 		}
-		if last, err := j.desk.IsLastAdministrator(update.ID); last || err != nil {
+		if last, err := j.Desk.IsLastAdministrator(update.ID); last || err != nil {
 			return slices.Delete(updates, i, i+1), last, err
 		}
 	}
 	return updates, false, nil
-}
-
-// leaverTemplate is the key of the request template for the offboarding checklist.
-const leaverTemplate = "leaver"
-
-// offboarding creates the checklists for leavers whenever person records have changed.
-type offboarding struct {
-	*Connector
-	seen query.Version
-}
-
-// createChecklists commits an offboarding request from the "leaver" template for each leaver who needs one. It does nothing if no
-// person has changed since the last run or there is no such template.
-func (o *offboarding) createChecklists(ctx context.Context) error {
-	now := o.peopleRevision()
-	if now == o.seen {
-		return nil
-	}
-	checklist, err := o.Services.CreationFromTemplate(ticket.Request, leaverTemplate)
-	if err != nil || len(checklist.Fields) == 0 {
-		return err
-	}
-	checklist.Site = o.SiteFor(o.desk.CommittedRecords(), &record.State{})
-	issued, err := o.describeLeaverCredentials()
-	if err != nil {
-		return err
-	}
-	drafts, err := peopleservice.LeaverChecklists(o.desk, checklist, issued, o.Services.Now())
-	if err != nil {
-		return err
-	}
-	o.seen = now
-	return o.commit(ctx, drafts...)
 }

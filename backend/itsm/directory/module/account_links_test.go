@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/connectiontest"
+	directoryservice "holdfast/backend/itsm/directory/service"
 	"holdfast/backend/remote/remotetest"
 )
 
@@ -20,12 +20,12 @@ func TestNobodyTakesAGroupsRoleByEnteringAMembersAddress(t *testing.T) {
 	manager := p.Create(t, "person", apptest.Fields{"title": "Max", "roles": []string{"service-manager"}})
 	p.As(manager).Set(t, manager, "email", "user1@northlake.example")
 	p.As(manager).Create(t, "person", apptest.Fields{"title": "Colleague", "email": "user2@northlake.example"})
-	id := integrationtest.Connect(t, p, "directory", apptest.Fields{
+	id := connectiontest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base,
 	})
 	mapGroups(t, p, id,
-		integrationservice.GroupMapping{Group: "admins", Roles: []string{"administrator"}},
-		integrationservice.GroupMapping{Group: "desk", Roles: []string{"technician"}},
+		directoryservice.GroupMapping{Group: "admins", Roles: []string{"administrator"}},
+		directoryservice.GroupMapping{Group: "desk", Roles: []string{"technician"}},
 	)
 	p.Set(t, id, "applies", true)
 	waitForAccess(t, p, "user2: technician")

@@ -9,46 +9,14 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/directory/directorytest"
+	directoryservice "holdfast/backend/itsm/directory/service"
 	"holdfast/backend/remote/clouddirectory/googletest"
 	"holdfast/backend/remote/graph/graphtest"
 	"holdfast/backend/site"
 )
-
-// connectTenant starts a tenant with the accounts user1 to user3, and connects a new site to it as a dry run.
-func connectTenant(t *testing.T, options ...apptest.Option) (tenant *graphtest.Server, p *apptest.App, id string) {
-	apptest.Parallel(t)
-	tenant = graphtest.Start(t)
-	tenant.Configure(func(s *graphtest.Settings) { s.Permissions = []string{graphtest.UserRead, graphtest.GroupRead} })
-	for _, n := range []string{"1", "2", "3"} {
-		tenant.Put(graphtest.Users, n, entraAccount("User "+n, "user"+n))
-	}
-	tenant.Put(graphtest.Users, "1", graphtest.Object{"manager": []string{"3"}, "department": "Sales"})
-	p = apptest.New(t, append(options, apptest.Frozen())...)
-	return tenant, p, integrationtest.Connect(t, p, "entra_directory", apptest.Fields{
-		"tenant": graphtest.Tenant, "client_id": graphtest.ClientID, "sign_in_url": tenant.URL, "graph_url": tenant.URL,
-	})
-}
-
-func entraAccount(name, login string) graphtest.Object {
-	return graphtest.Object{"displayName": name, "userPrincipalName": login + "@x.example", "accountEnabled": true}
-}
-
-// setFlag replaces the value of a connection's switch, and waits until that is committed.
-func setFlag(t *testing.T, p *apptest.App, connection, field string, on bool) {
-	t.Helper()
-	state := p.Record(t, connection)
-	p.CommitMutations(t, state.ID, state.SetMutation(field, record.Flag(on)))
-}
-
-// runNow does what the button of that name does.
-func runNow(t *testing.T, p *apptest.App, connection string) {
-	t.Helper()
-	setFlag(t, p, connection, "paused", false)
-}
 
 // waitForSyncedPeople waits until the people of all directories are as wanted, each with their department, manager and assets.
 func waitForSyncedPeople(t *testing.T, p *apptest.App, want string) {
@@ -80,19 +48,19 @@ func waitForSyncedPeople(t *testing.T, p *apptest.App, want string) {
 }
 
 func TestEntraDirectorySyncsPeopleAndGroups(t *testing.T) {
-	tenant, p, id := connectTenant(t)
+	tenant, p, id := directorytest.ConnectTenant(t)
 	tenant.Put(graphtest.Groups, "it", graphtest.Object{"displayName": "IT", "members": []string{"desk"}})
 	tenant.Put(graphtest.Groups, "desk", graphtest.Object{"displayName": "Desk", "members": []string{"2"}})
-	mapGroups(t, p, id, integrationservice.GroupMapping{Group: "IT", Roles: []string{"technician"}})
+	mapGroups(t, p, id, directoryservice.GroupMapping{Group: "IT", Roles: []string{"technician"}})
 	p.WaitForText(t, "/connections", `"gaining":{"count":1,"names":["User 2"]}`)
 	waitForSyncedPeople(t, p, "")
-	setFlag(t, p, id, "applies", true)
+	connectiontest.SetFlag(t, p, id, "applies", true)
 	waitForAccess(t, p, "user2@x.example: technician")
 
 	tenant.Put(graphtest.Users, "1", graphtest.Object{"displayName": "Renamed", "userPrincipalName": "new@x.example", "department": nil})
 	tenant.Put(graphtest.Users, "2", graphtest.Object{"accountEnabled": false})
 	tenant.Delete(graphtest.Users, "3")
-	runNow(t, p, id)
+	connectiontest.RunNow(t, p, id)
 	p.WaitForText(t, "/connections", "would deactivate more than 10%")
 	p.WaitForText(t, "/connections", `"changedFields":[["department","email","login","`+identity.FieldSuperior+`","title"]]},"runSince":"2`)
 	waitForSyncedPeople(t, p, "User 1 Sales under User 3; User 2; User 3")
@@ -101,8 +69,8 @@ func TestEntraDirectorySyncsPeopleAndGroups(t *testing.T) {
 	waitForAccess(t, p, "")
 
 	tenant.Put(graphtest.Users, "2", graphtest.Object{"accountEnabled": true})
-	tenant.Put(graphtest.Users, "4", entraAccount("Namesake", "user3"))
-	runNow(t, p, id)
+	tenant.Put(graphtest.Users, "4", directorytest.EntraAccount("Namesake", "user3"))
+	connectiontest.RunNow(t, p, id)
 	waitForSyncedPeople(t, p, "Namesake; Renamed; User 2; User 3 left")
 
 	manager := p.As(p.Create(t, "person", apptest.Fields{"title": "Max", "roles": []string{"service-manager"}}))
@@ -115,7 +83,7 @@ func TestEntraDirectorySyncsPeopleAndGroups(t *testing.T) {
 }
 
 func TestEntraDirectoryImportsIntuneDevices(t *testing.T) {
-	tenant, p, id := connectTenant(t)
+	tenant, p, id := directorytest.ConnectTenant(t)
 	for n, user := range map[string]string{"1": "2", "2": "unknown"} {
 		tenant.Put(graphtest.Devices, n, graphtest.Object{
 			"deviceName": "NB-" + n, "serialNumber": "5CG4" + n, "userId": user, "lastSyncDateTime": p.Clock.Now(),
@@ -123,30 +91,30 @@ func TestEntraDirectoryImportsIntuneDevices(t *testing.T) {
 	}
 	p.Set(t, id, "intune_devices", true)
 	p.WaitForText(t, "/connections", graphtest.DeviceRead)
-	setFlag(t, p, id, "applies", true)
+	connectiontest.SetFlag(t, p, id, "applies", true)
 	waitForSyncedPeople(t, p, "User 1 Sales under User 3; User 2; User 3")
-	setFlag(t, p, id, "applies", false)
+	connectiontest.SetFlag(t, p, id, "applies", false)
 	p.WaitForText(t, "/connections", `"new":{"count":0},"changed":{"count":0},"leavers":{"count":0},"applied":false`)
 	tenant.Configure(func(s *graphtest.Settings) { s.Permissions = []string{graphtest.UserRead, graphtest.DeviceRead} })
-	runNow(t, p, id)
+	connectiontest.RunNow(t, p, id)
 	p.WaitForText(t, "/connections", `"devices":{"read":2,"new":{"count":2,"names":["NB-1","NB-2"]}`)
 	if count := p.Tables().For(asset.Asset).Len(); count > 0 {
 		t.Errorf("the dry run created %d assets", count)
 	}
-	setFlag(t, p, id, "applies", true)
+	connectiontest.SetFlag(t, p, id, "applies", true)
 	p.WaitForText(t, "/connections", `"applied":true`)
 	waitForSyncedPeople(t, p, "User 1 Sales under User 3; User 2 with computer NB-1; User 3")
-	runNow(t, p, id)
+	connectiontest.RunNow(t, p, id)
 	p.WaitForText(t, "/connections", `"devices":{"read":2,"new":{"count":0},"changed":{"count":0},"rejected":{"count":0}`)
 	tenant.Put(graphtest.Devices, "1", graphtest.Object{"userId": "3"})
-	runNow(t, p, id)
+	connectiontest.RunNow(t, p, id)
 	waitForSyncedPeople(t, p, "User 1 Sales under User 3; User 2; User 3 with computer NB-1")
 }
 
 func TestGoogleDirectoryTakesOverOnlyFromAnArchivedDirectory(t *testing.T) {
 	workspace := googletest.Start(t)
-	_, p, entra := connectTenant(t)
-	setFlag(t, p, entra, "applies", true)
+	_, p, entra := directorytest.ConnectTenant(t)
+	connectiontest.SetFlag(t, p, entra, "applies", true)
 	p.WaitForText(t, "/connections", `"applied":true`)
 	for n, name := range map[string]string{"2": "Bo", "3": "Cy", "4": "Di"} {
 		workspace.Put(googletest.Users, n, googletest.Object{
@@ -162,18 +130,18 @@ func TestGoogleDirectoryTakesOverOnlyFromAnArchivedDirectory(t *testing.T) {
 	p.AssertRefused(t, "/connections/"+id+"/secret", apptest.Fields{"secret": "{}"}, "not the JSON key")
 	apptest.Post[any](t, p, "/connections/"+id+"/secret", apptest.Fields{"secret": workspace.Key()})
 	p.WaitForText(t, "/connections", `"conflicts":{"count":1`)
-	runNow(t, p, entra)
+	connectiontest.RunNow(t, p, entra)
 	p.WaitForText(t, "/connections", `"new":{"count":0},"changed":{"count":0},"leavers":{"count":0}`)
 	waitForSyncedPeople(t, p, "Di; User 1 Sales under User 3; User 2 with computer 5CD17; User 3")
 	p.CommitEdit(t, entra, apptest.Fields{"op": "archive"})
-	runNow(t, p, id)
+	connectiontest.RunNow(t, p, id)
 	waitForSyncedPeople(t, p, "Bo with computer 5CD17; Di; User 1 Sales under User 3; User 3 left")
 }
 
 func TestPersonalDataOmitsTheOtherPeopleOfADirectoryRun(t *testing.T) {
-	tenant, p, id := connectTenant(t)
-	tenant.Put(graphtest.Users, "4", entraAccount("Eva Kern", "ek"))
-	runNow(t, p, id)
+	tenant, p, id := directorytest.ConnectTenant(t)
+	tenant.Put(graphtest.Users, "4", directorytest.EntraAccount("Eva Kern", "ek"))
+	connectiontest.RunNow(t, p, id)
 	p.WaitForText(t, "/connections", "Eva Kern")
 	found := apptest.Get[struct{ Places []struct{ Text string } }](t, p, "/personal-data?also=Eva+Kern")
 	if len(found.Places) != 1 || found.Places[0].Text != "Eva Kern" {

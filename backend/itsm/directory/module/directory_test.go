@@ -5,7 +5,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
@@ -23,7 +23,7 @@ func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.
 	p := apptest.New(t, apptest.Frozen())
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@northlake.example"})
 	p.Create(t, "person", apptest.Fields{"title": "Tom", "email": "tom@northlake.example"})
-	id := integrationtest.Connect(t, p, "directory", apptest.Fields{
+	id := connectiontest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base,
 	})
 	p.WaitForText(t, "/connections",
@@ -50,7 +50,7 @@ func TestADirectoryLeavesTheLastAdministratorActive(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	p.Set(t, apptest.Get[site.Me](t, p, "/me").Person.ID, "email", "boss@northlake.example")
 	p.WaitCommitted(t)
-	integrationtest.Connect(t, p, "directory", apptest.Fields{
+	connectiontest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
 	})
 	p.WaitForText(t, "/connections", "The last active administrator has left the directory")

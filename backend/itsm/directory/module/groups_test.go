@@ -9,8 +9,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/connectiontest"
+	directoryservice "holdfast/backend/itsm/directory/service"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
@@ -21,13 +21,13 @@ func userDN(login string) string { return "uid=" + login + "," + remotetest.Base
 func groupDN(name string) string { return "cn=" + name + "," + remotetest.Base }
 
 // mapGroups replaces the group mappings of a directory.
-func mapGroups(t *testing.T, p *apptest.App, directory string, mappings ...integrationservice.GroupMapping) {
+func mapGroups(t *testing.T, p *apptest.App, directory string, mappings ...directoryservice.GroupMapping) {
 	t.Helper()
 	for i := range mappings {
 		mappings[i].Roles, mappings[i].Teams = append([]string{}, mappings[i].Roles...), append([]string{}, mappings[i].Teams...)
 	}
-	body := integrationservice.GroupMappings{Mappings: append([]integrationservice.GroupMapping{}, mappings...)}
-	apptest.Call[integrationservice.GroupMappings](t, p, "PUT", "/connections/"+directory+"/groups", body)
+	body := directoryservice.GroupMappings{Mappings: append([]directoryservice.GroupMapping{}, mappings...)}
+	apptest.Call[directoryservice.GroupMappings](t, p, "PUT", "/connections/"+directory+"/groups", body)
 	p.WaitCommitted(t)
 }
 
@@ -103,10 +103,10 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	one := p.Create(t, "person", apptest.Fields{
 		"title": "User 1", "email": "user1@northlake.example", "roles": []string{"technician"}, "team": hr,
 	})
-	id := integrationtest.Connect(t, p, "directory", apptest.Fields{
+	id := connectiontest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base,
 	})
-	type mapping = integrationservice.GroupMapping
+	type mapping = directoryservice.GroupMapping
 	mapGroups(t, p, id,
 		mapping{Group: "IT", Roles: []string{"technician"}}, mapping{Group: groupDN("personnel"), Teams: []string{hr}},
 		mapping{Group: "gone", Roles: []string{"finance"}},
@@ -151,10 +151,10 @@ func TestLeavingAGroupKeepsTheLastAdministrator(t *testing.T) {
 	server := remotetest.StartLDAP(t, 2, remotetest.Group("groupOfNames", "admins", "member: "+userDN("user1")))
 	p := apptest.New(t, apptest.Frozen())
 	boss := p.Create(t, "person", apptest.Fields{"title": "User 1", "email": "user1@northlake.example"})
-	id := integrationtest.Connect(t, p, "directory", apptest.Fields{
+	id := connectiontest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
 	})
-	mapGroups(t, p, id, integrationservice.GroupMapping{Group: "admins", Roles: []string{"administrator"}})
+	mapGroups(t, p, id, directoryservice.GroupMapping{Group: "admins", Roles: []string{"administrator"}})
 	waitForAccess(t, p, "user1: administrator")
 	p.CommitEdit(t, p.Actor().Person.String(), apptest.Fields{"op": "remove", "field": "roles", "value": "administrator"})
 	mapGroups(t, p.As(boss), id)

@@ -7,7 +7,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/directory/directorytest"
 	"holdfast/backend/remote/graph/graphtest"
 	"holdfast/backend/remote/remotetest"
 )
@@ -29,18 +30,18 @@ func TestLDAPSuppliesMobileNumbers(t *testing.T) {
 	apptest.Parallel(t)
 	server := remotetest.StartLDAP(t, 1, remotetest.Account("eva", "Eva", "eva@x.example", "telephoneNumber: 100", "mobile: 200"))
 	p := apptest.New(t, apptest.Frozen())
-	integrationtest.Connect(t, p, "directory", apptest.Fields{
+	connectiontest.Connect(t, p, "directory", apptest.Fields{
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
 	})
 	waitForNumbers(t, p, "200 100")
 }
 
 func TestMobileNumbersFollowTheDirectory(t *testing.T) {
-	tenant, p, id := connectTenant(t)
+	tenant, p, id := directorytest.ConnectTenant(t)
 	tenant.Put(graphtest.Users, "1", graphtest.Object{"displayName": "Eva", "businessPhones": []string{"100"}, "mobilePhone": "200"})
-	setFlag(t, p, id, "applies", true)
+	connectiontest.SetFlag(t, p, id, "applies", true)
 	waitForNumbers(t, p, "200 100")
 	tenant.Put(graphtest.Users, "1", graphtest.Object{"mobilePhone": nil})
-	runNow(t, p, id)
+	connectiontest.RunNow(t, p, id)
 	waitForNumbers(t, p, "100")
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/remote/clouddirectory"
 	"holdfast/backend/site"
 )

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
 	"holdfast/backend/site"
 )
@@ -27,11 +27,11 @@ type GroupMapping struct {
 
 // ListGroupMappings returns a directory's group mappings, sorted by group.
 func ListGroupMappings(ctx context.Context, r *site.ReadContext, id string) (GroupMappings, error) {
-	directory, err := FindDirectory(ctx, r, id)
+	conn, err := FindDirectory(ctx, r, id)
 	if err != nil {
 		return GroupMappings{}, err
 	}
-	return GroupMappingsView(people.DecodeGroupMappings(directory.Shown(connection.FieldGroupMappings))), nil
+	return GroupMappingsView(people.DecodeGroupMappings(conn.Shown(directory.FieldGroupMappings))), nil
 }
 
 // GroupMappingsView converts group mappings to their JSON form.
@@ -80,7 +80,7 @@ func GrantsOf(ctx context.Context, r *site.ReadContext, mapping *GroupMapping) (
 // DescribeGroupMappings returns the display text of a directory's group mappings, such as "helpdesk → Technician, Service desk". It
 // reports false for any other field.
 func DescribeGroupMappings(v *site.Services, field string, value record.Value) (i18n.Text, bool) {
-	if field != connection.FieldGroupMappings {
+	if field != directory.FieldGroupMappings {
 		return i18n.Text{}, false
 	}
 	mappings := people.DecodeGroupMappings(value)

@@ -12,7 +12,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/people"
 	"holdfast/backend/site"
 )
@@ -20,7 +21,7 @@ import (
 // directoryPermission returns the permission that a mutation of a directory needs beyond the usual one: mapping groups grants roles, and
 // taking over people decides which accounts hold theirs.
 func directoryPermission(m *record.Mutation) string {
-	if m.Field == connection.FieldGroupMappings || m.Field == connection.FieldTakeOver {
+	if m.Field == directory.FieldGroupMappings || m.Field == directory.FieldTakeOver {
 		return policy.RoleGrant
 	}
 	return ""
@@ -34,9 +35,9 @@ func guardMappedDirectory(c *desk.GuardContext) (*record.Reason, error) {
 		return nil, nil
 	}
 	isMapped := func(id record.ID) bool {
-		directory := c.Records.Get(id)
-		return directory != nil &&
-			(len(directory.Shown(connection.FieldGroupMappings)) > 0 || directory.Shown(connection.FieldTakeOver).AsFlag())
+		conn := c.Records.Get(id)
+		return conn != nil &&
+			(len(conn.Shown(directory.FieldGroupMappings)) > 0 || conn.Shown(directory.FieldTakeOver).AsFlag())
 	}
 	linksToMapped := func(link string) bool {
 		directory, _, _ := strings.Cut(strings.TrimSpace(link), "/")
@@ -50,7 +51,7 @@ func guardMappedDirectory(c *desk.GuardContext) (*record.Reason, error) {
 			return pair.Field == identity.FieldDirectoryID &&
 				(linksToMapped(pair.Value.AsText()) || person != nil && linksToMapped(person.Text(pair.Field)))
 		})
-		if redirects := m.Writes(sourceFields...) && isMapped(m.Record); !relinks && !redirects {
+		if redirects := m.Writes(accessservice.SourceFields...) && isMapped(m.Record); !relinks && !redirects {
 			continue
 		}
 		return desk.Forbidden(i18n.T(
@@ -65,7 +66,7 @@ func guardMappedDirectory(c *desk.GuardContext) (*record.Reason, error) {
 func SetGroupMappings(
 	ctx context.Context, r *site.ReadContext, recordID string, in *GroupMappings,
 ) (GroupMappings, error) {
-	directory, err := FindDirectory(ctx, r, recordID)
+	conn, err := FindDirectory(ctx, r, recordID)
 	if err != nil {
 		return GroupMappings{}, err
 	}
@@ -78,6 +79,6 @@ func SetGroupMappings(
 		group := strings.TrimSpace(mapping.Group)
 		mappings[group] = slices.Compact(slices.Sorted(slices.Values(append(mappings[group], grants...))))
 	}
-	_, err = r.Edit(ctx, directory.ID, "edit", directory.SetMutation(connection.FieldGroupMappings, mappings.Encode()))
+	_, err = r.Edit(ctx, conn.ID, "edit", conn.SetMutation(directory.FieldGroupMappings, mappings.Encode()))
 	return GroupMappingsView(mappings), err
 }

@@ -14,11 +14,11 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/discovery"
 	"holdfast/backend/itsm/discovery/discoverytest"
 	"holdfast/backend/itsm/discovery/httpapi"
 	discoveryservice "holdfast/backend/itsm/discovery/service"
-	"holdfast/backend/itsm/integration/connection"
 )
 
 var networkSize = flag.Int("devices", 8, "the size of the simulated network, from 8 to 254")

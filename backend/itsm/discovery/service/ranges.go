@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/discovery"
-	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/site"
 )
 

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/ticket/visit"
 )
 
@@ -132,7 +132,7 @@ func supportsRetention(d *desk.Desk, list string) bool {
 		return false
 	}
 	_, hasStates := d.Workflow(kind.Name)
-	return hasStates || slices.Contains([]string{identity.Person, visit.Visit, connection.KindMail}, kind.Name)
+	return hasStates || slices.Contains([]string{identity.Person, visit.Visit, mailmodel.KindMail}, kind.Name)
 }
 
 // guardValues is the desk guard that refuses an invalid field value in a governance record, with the reason from validateMutation.

@@ -16,8 +16,9 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/format/textextract"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/ticket/correspondence"
 	"holdfast/backend/site"
 )
@@ -332,7 +333,7 @@ func (s *personalDataSearch) matchType(
 	case s.person == record.ID{}, p.Field.Hidden && !named && p.Field.Type != record.TypeRef:
 		return how, file
 	case s.isSubject(state.ID),
-		state.Kind == connection.KindSignInMethod && p.Field.Name == trait.FieldTitle && s.isSubject(state.Ref(identity.FieldPerson)):
+		state.Kind == access.KindSignInMethod && p.Field.Name == trait.FieldTitle && s.isSubject(state.Ref(identity.FieldPerson)):
 		return "own", file
 	case p.Field.Type == record.TypeRef && s.isSubject(p.Value.AsRef()):
 		return "linked", file

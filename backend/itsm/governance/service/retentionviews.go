@@ -19,7 +19,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/governance"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
 )
@@ -43,7 +43,7 @@ func retentionStart(r *site.ReadContext, state *record.State) time.Time {
 		return state.Origin(identity.FieldActive).When().Time()
 	case state.Kind == identity.Person && state.Archived:
 		return state.Origin(record.FieldArchived).When().Time()
-	case state.Kind == visit.Visit || state.Kind == connection.KindMail:
+	case state.Kind == visit.Visit || state.Kind == mailmodel.KindMail:
 		return state.Created.When().Time()
 	}
 	return time.Time{}

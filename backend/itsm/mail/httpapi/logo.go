@@ -5,7 +5,7 @@ import (
 	"encoding/base64"
 
 	"holdfast/backend/format/branding"
-	"holdfast/backend/itsm/integration/integrationconfig"
+	"holdfast/backend/itsm/mail/mailconfig"
 	"holdfast/backend/site"
 )
 
@@ -18,5 +18,5 @@ type LogoPicture struct {
 func convertLogo(_ context.Context, _ *site.ReadContext, in *LogoPicture) (LogoPicture, error) {
 	upload, _ := base64.StdEncoding.DecodeString(in.Content) // what is malformed is reported as an unreadable picture
 	stored, err := branding.ShrinkLogo(upload)
-	return LogoPicture{integrationconfig.EncodeLogo(stored)}, err
+	return LogoPicture{mailconfig.EncodeLogo(stored)}, err
 }

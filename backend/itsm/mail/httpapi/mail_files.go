@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/format/mail"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/mail/inbound"
 	"holdfast/backend/site"
 )
 
@@ -19,7 +19,7 @@ type mailFileChunkInput struct {
 
 // uploadMailFile appends one chunk to a file. A file that is empty or too large is refused at once.
 func uploadMailFile(ctx context.Context, r *site.ReadContext, in *mailFileChunkInput) (site.Upload, error) {
-	if err := integrationservice.CheckMayCreateTickets(r.Services); err != nil {
+	if err := inbound.CheckMayCreateTickets(r.Services); err != nil {
 		return site.Upload{}, err
 	}
 	item, err := site.ParseID(in.Item)

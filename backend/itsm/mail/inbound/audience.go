@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -10,7 +10,8 @@ import (
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -57,7 +58,7 @@ func (r *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID 
 	if about == nil {
 		return nil
 	}
-	if _, _, is := AddressedBy(mailRecord); is { // such an email goes to a single party
+	if _, _, is := mailservice.AddressedBy(mailRecord); is { // such an email goes to a single party
 		return []record.ID{about.ID}
 	}
 	entry, notice := entryID(mailRecord.ID), mailRecord.Text(connection.FieldTopic)

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -13,7 +13,9 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/site"
 )
 
@@ -35,7 +37,7 @@ type BlockedSenders struct {
 
 // BlockedAddress returns the address that a mail's record blocks, or "".
 func BlockedAddress(received *record.State) string {
-	if address := received.Text(connection.FieldBlockedSender); address != record.Removed {
+	if address := received.Text(mailmodel.FieldBlockedSender); address != record.Removed {
 		return address
 	}
 	return ""
@@ -46,8 +48,8 @@ func blocksOf(records *desk.RecordCache, mailbox record.ID, addresses ...string)
 	if addresses = slices.DeleteFunc(addresses, func(address string) bool { return !strings.Contains(address, "@") }); len(addresses) == 0 {
 		return nil
 	}
-	wanted := map[string][]string{connection.FieldConnection: {mailbox.String()}, connection.FieldBlockedSender: addresses}
-	return slices.DeleteFunc(records.Find(connection.KindMail, wanted), func(one *record.State) bool { return BlockedAddress(one) == "" })
+	wanted := map[string][]string{connection.FieldConnection: {mailbox.String()}, mailmodel.FieldBlockedSender: addresses}
+	return slices.DeleteFunc(records.Find(mailmodel.KindMail, wanted), func(one *record.State) bool { return BlockedAddress(one) == "" })
 }
 
 // BlockSender blocks the sender of a received mail, or the requester of a ticket, in the mailbox that received it. It fails with
@@ -74,15 +76,15 @@ func BlockSender(ctx context.Context, r *site.ReadContext, id string) (none Bloc
 // senderToBlock returns the mail behind a record, or nil, and the address to block. For a ticket that is its requester's, because the mail
 // may be from a web form, a mailing list or an agent who forwarded it.
 func senderToBlock(records *desk.RecordCache, state *record.State) (received *record.State, address string) {
-	if state.Kind == connection.KindMail {
-		return state, state.Text(connection.FieldSender)
+	if state.Kind == mailmodel.KindMail {
+		return state, state.Text(mailmodel.FieldSender)
 	}
-	received = cmp.Or(records.Referring(connection.KindMail, connection.FieldAbout, state.ID)...)
+	received = cmp.Or(records.Referring(mailmodel.KindMail, connection.FieldAbout, state.ID)...)
 	if received == nil {
 		return nil, ""
 	}
-	for _, own := range AddressesOf(records.Get(state.Ref(trait.FieldCaller))) { // the main address comes last
-		if address = strings.ToLower(own.Email); address == received.Text(connection.FieldSender) {
+	for _, own := range mailservice.AddressesOf(records.Get(state.Ref(trait.FieldCaller))) { // the main address comes last
+		if address = strings.ToLower(own.Email); address == received.Text(mailmodel.FieldSender) {
 			break
 		}
 	}
@@ -91,7 +93,7 @@ func senderToBlock(records *desk.RecordCache, state *record.State) (received *re
 
 // UnblockSender lifts a block, and those that colleagues have made for the same address and mailbox. Held mail stays in the spam list.
 func UnblockSender(ctx context.Context, r *site.ReadContext, id string) (none BlockedSender, _ error) {
-	received, err := r.Find(ctx, connection.KindMail, id)
+	received, err := r.Find(ctx, mailmodel.KindMail, id)
 	if err != nil {
 		return none, err
 	}
@@ -104,17 +106,17 @@ func UnblockSender(ctx context.Context, r *site.ReadContext, id string) (none Bl
 }
 
 func setBlockedSender(ctx context.Context, r *site.ReadContext, received *record.State, address string) (*record.State, error) {
-	set := received.SetMutation(connection.FieldBlockedSender, record.Text(address))
+	set := received.SetMutation(mailmodel.FieldBlockedSender, record.Text(address))
 	return r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: received.ID, Mutations: []record.Mutation{set}})
 }
 
 // ListBlockedSenders returns the blocks that the reader may see, one for each address and mailbox.
 func ListBlockedSenders(_ context.Context, r *site.ReadContext) (BlockedSenders, error) {
-	all, addresses := []BlockedSender{}, r.Tables.For(connection.KindMail).Keys(connection.FieldBlockedSender)
+	all, addresses := []BlockedSender{}, r.Tables.For(mailmodel.KindMail).Keys(mailmodel.FieldBlockedSender)
 	if addresses = slices.DeleteFunc(addresses, func(key string) bool { return key == query.None }); len(addresses) == 0 {
 		return BlockedSenders{all}, nil
 	}
-	for _, received := range r.Cache.Find(connection.KindMail, map[string][]string{connection.FieldBlockedSender: addresses}) {
+	for _, received := range r.Cache.Find(mailmodel.KindMail, map[string][]string{mailmodel.FieldBlockedSender: addresses}) {
 		if BlockedAddress(received) != "" {
 			all = append(all, blockedSenderView(r, received))
 		}
@@ -127,7 +129,7 @@ func ListBlockedSenders(_ context.Context, r *site.ReadContext) (BlockedSenders,
 }
 
 func blockedSenderView(r *site.ReadContext, received *record.State) BlockedSender {
-	origin := received.Origin(connection.FieldBlockedSender)
+	origin := received.Origin(mailmodel.FieldBlockedSender)
 	return BlockedSender{
 		ID: received.ID.String(), Address: BlockedAddress(received), Mailbox: receivingAddress(r.Cache, received),
 		By: r.Desk.NameOf(origin.Author), At: origin.When().Time(),

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -12,7 +12,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
@@ -21,7 +22,7 @@ import (
 
 // furtherCopyID returns the id under which a mailbox records its copy of a mail that another queue's mailbox has already received.
 func furtherCopyID(messageID string, mailbox record.ID) record.ID {
-	return uuid.NewSHA1(connection.MailID(messageID), mailbox[:])
+	return uuid.NewSHA1(mailmodel.MailID(messageID), mailbox[:])
 }
 
 // ReceivedMail detects a duplicate: it returns the record of the mail if this mailbox, or one with the same address or the same team
@@ -54,7 +55,7 @@ func (r *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
 	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), r.Mailbox.Text(identity.FieldEmail)) ||
 		other.Ref(trait.FieldTeam) == r.Mailbox.Ref(trait.FieldTeam) &&
 			other.Ref(connection.FieldSite) == r.Mailbox.Ref(connection.FieldSite) &&
-			other.Ref(connection.FieldRestrictTo) == r.Mailbox.Ref(connection.FieldRestrictTo)
+			other.Ref(mailmodel.FieldRestrictTo) == r.Mailbox.Ref(mailmodel.FieldRestrictTo)
 }
 
 // handledByOtherMailbox reports whether an incoming mail continues a conversation of another team's active mailbox and is addressed to
@@ -70,7 +71,7 @@ func (r *mailRouter) handledByOtherMailbox(t thread) bool {
 
 // isAddressedTo reports whether a mail has a mailbox's address or one of its aliases in To or Cc.
 func isAddressedTo(m *mail.Mail, mailbox *record.State) bool {
-	own := connection.AddressesOf(mailbox)
+	own := mailmodel.AddressesOf(mailbox)
 	return slices.ContainsFunc(m.Others, func(one mail.Address) bool { return slices.Contains(own, strings.ToLower(one.Email)) })
 }
 

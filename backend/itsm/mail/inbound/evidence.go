@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -12,7 +12,9 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/connection"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -33,7 +35,7 @@ func (r *mailRouter) isCredible() bool {
 
 // weighEvidence sets r.evidence for the thread that the mail leads to.
 func (r *mailRouter) weighEvidence(t thread) {
-	r.evidence = evidence{verdict: r.Verdict(connection.ReceiverOf(r.Mailbox))}
+	r.evidence = evidence{verdict: r.Verdict(mailmodel.ReceiverOf(r.Mailbox))}
 	person, named := r.Book.ByAddress(r.From.Email), cmp.Or(t.about, t.related) // a former address may have a new owner
 	hasSecret := false
 	for _, reference := range r.References {
@@ -52,7 +54,7 @@ func (r *mailRouter) weighEvidence(t thread) {
 	case r.verdict == mail.Failed:
 		r.knowsThread = false
 	case person != nil && (r.verdict == mail.Passed || hasSecret):
-		r.isVerified = MaySignIn(r.records, person, r.Mailbox) // whoever chose the server can make up both kinds of proof
+		r.isVerified = accessservice.MaySignIn(r.records, person, r.Mailbox) // whoever chose the server can make up both kinds of proof
 	}
 }
 
@@ -104,7 +106,7 @@ func (r *mailRouter) unverifiedSender(about *record.State) (requester string) {
 			if r.desk.IsAgent(person.ID) {
 				requester = address.Email
 			}
-		case r.desk.IsAgent(person.ID), hasAgentOrApproverRole(r.desk.Rulebook(), person),
+		case r.desk.IsAgent(person.ID), accessservice.HasAgentOrApproverRole(r.desk.Rulebook(), person),
 			slices.Contains(about.Refs(trait.FieldDeciders), person.ID),
 			about.RestrictedTo() != record.ID{} && identity.IsMember(r.records.Reader(), person.ID, about.RestrictedTo()):
 			return address.Email

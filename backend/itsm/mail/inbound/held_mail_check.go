@@ -1,23 +1,24 @@
-package service
+package inbound
 
 import (
 	"time"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/site"
 )
 
 // heldMailNotice is how long a held mail is pointed out. A forgery is never released, so the notice must end by itself.
 const heldMailNotice = 7 * 24 * time.Hour
 
-// heldMailChecks points out recent mail of known people that failed the sender check. It is either honest or an impersonation.
-func heldMailChecks(r *site.ReadContext) []site.Check {
+// HeldMailChecks points out recent mail of known people that failed the sender check. It is either honest or an impersonation.
+func HeldMailChecks(r *site.ReadContext) []site.Check {
 	count := 0
-	for _, held := range MailWithOutcome(r.Cache, connection.HeldAsSpam) {
-		sender := held.Text(connection.FieldSender)
-		if held.Shown(connection.FieldSenderFailed).AsFlag() && r.Now().Sub(held.Created.When().Time()) < heldMailNotice &&
+	for _, held := range MailWithOutcome(r.Cache, mailmodel.HeldAsSpam) {
+		sender := held.Text(mailmodel.FieldSender)
+		if held.Shown(mailmodel.FieldSenderFailed).AsFlag() && r.Now().Sub(held.Created.When().Time()) < heldMailNotice &&
 			len(r.Cache.EverNamed(identity.Person, sender)) > 0 &&
 			len(blocksOf(r.Cache, held.Ref(connection.FieldConnection), sender)) == 0 {
 			count++

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"holdfast/backend/core/i18n"
@@ -7,7 +7,9 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/mailcontent"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/mail/mailcontent"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/peopleconfig"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -29,8 +31,8 @@ func (r *mailRouter) splitReply(t thread) (written, below string) {
 
 // quotableTexts returns everything that earlier mails to a person about a ticket may have contained.
 func (r *mailRouter) quotableTexts(about *record.State, recipient record.ID) []string {
-	texts := []string{r.Mailbox.Text(trait.FieldTitle), Branding(r.Configuration, r.records).Name}
-	if sending := SendingMailbox(r.records); sending != nil {
+	texts := []string{r.Mailbox.Text(trait.FieldTitle), mailservice.Branding(r.Configuration, r.records).Name}
+	if sending := connectionservice.SendingMailbox(r.records); sending != nil {
 		texts = append(texts, sending.Text(trait.FieldTitle))
 	}
 	for _, language := range i18n.Languages() {

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -18,7 +18,9 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -75,12 +77,12 @@ func (f *MailFiles) Add(ctx context.Context, m *mail.Mail, original attachment.F
 	if err := cmp.Or(r.err, r.records.Err()); err != nil {
 		return "", ticketID, err
 	}
-	if routed == connection.SetAside {
+	if routed == mailmodel.SetAside {
 		return "", ticketID, fault.New(fault.Invalid, opAddMailFile, i18n.T(
 			"mailFile.ownMail", "The service desk itself sent this email. To keep it, open the ticket and attach the file there.",
 		))
 	}
-	if outcome, ticketID = FileJoinedTicket, drafts[0].Mutations[0].Record; routed == connection.Opened {
+	if outcome, ticketID = FileJoinedTicket, drafts[0].Mutations[0].Record; routed == mailmodel.Opened {
 		outcome = FileCreatedTicket
 	} else if r.ticketWithMail(thread{about: r.records.Get(ticketID)}) != nil { // routing knows more ways to a ticket than findThread
 		return FileWasKnown, ticketID, nil
@@ -104,7 +106,7 @@ func (f *MailFiles) routerFor(m *mail.Mail, original attachment.File) (*mailRout
 		Mail: &adjusted, Mailbox: &record.State{}, Site: f.Actor.Site, Original: original, Book: identity.NewAddressBook(people),
 		Numbered: f.Numbered, Configuration: f.Configuration,
 	}}
-	for _, own := range MailboxAddresses(records) {
+	for _, own := range mailservice.MailboxAddresses(records) {
 		r.Own = append(r.Own, own.Email)
 	}
 	r.Mailbox = cmp.Or(addressedMailbox(records, m), r.Mailbox)
@@ -117,7 +119,7 @@ func (f *MailFiles) routerFor(m *mail.Mail, original attachment.File) (*mailRout
 		}
 	}
 	err := r.ReplaceReusedID(f.Desk, f.ReadFile)
-	r.id = connection.MailID(r.ID)
+	r.id = mailmodel.MailID(r.ID)
 	// The ids of the files follow from the mail, so that two devices attach each one once, and they sort in the mail's order.
 	count := uint16(0)
 	r.Original.ID = originalID(r.id)
@@ -163,7 +165,7 @@ func addressedMailbox(records *desk.RecordCache, m *mail.Mail) (found *record.St
 }
 
 func isUnrestricted(mailbox *record.State) bool {
-	return mailbox.Ref(connection.FieldRestrictTo) == record.ID{}
+	return mailbox.Ref(mailmodel.FieldRestrictTo) == record.ID{}
 }
 
 // mailboxOfFile returns the mailbox whose copy of the mail its file stands for: the one that it is addressed to, or else the oldest
@@ -195,7 +197,7 @@ func (r *mailRouter) ticketWithMail(t thread) *record.State {
 // only the system may create one. Its ticket is found by its id, and the result is then an unsaved record that points to that ticket.
 // It names a mailbox only for the mail that is being routed, because the recipients of others are unknown.
 func (r *mailRouter) firstCopyOf(messageID string) *record.State {
-	id := connection.MailID(messageID)
+	id := mailmodel.MailID(messageID)
 	received := r.records.Get(id)
 	if received != nil && received.Ref(connection.FieldAbout) != (record.ID{}) || r.records.Get(entryID(id)) == nil {
 		return received
@@ -207,7 +209,7 @@ func (r *mailRouter) firstCopyOf(messageID string) *record.State {
 	refTo := func(id record.ID) record.Field {
 		return record.Field{Rule: record.RuleRegister, Values: []record.Held{{Value: record.Ref(id)}}}
 	}
-	return &record.State{ID: id, Kind: connection.KindMail, Fields: map[string]record.Field{
+	return &record.State{ID: id, Kind: mailmodel.KindMail, Fields: map[string]record.Field{
 		connection.FieldAbout: refTo(entryID(id)), connection.FieldConnection: refTo(mailbox),
 	}}
 }

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -146,11 +146,3 @@ func repeatsMail(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
 
 // personMutationsMax is the size of the edit that creates a person from an address: the creation, the name, the address and "active".
 const personMutationsMax = 4
-
-// isFromMailFile reports whether a ticket was created from a mail file.
-func isFromMailFile(d *desk.Desk, state *record.State) bool {
-	rows, _ := d.History(state.ID)
-	return slices.ContainsFunc(rows, func(row record.Change) bool {
-		return row.Edit == state.Created.Edit && row.Action == desk.ActionMailFile
-	})
-}

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
@@ -53,7 +53,7 @@ func (r *mailRouter) answeredID(reference string) string {
 
 // mailFileWith returns the mail file that somebody has added under a Message-ID, as a ticket or to the thread of this mail.
 func (r *mailRouter) mailFileWith(messageID string) (file attachment.File, wasAdded bool) {
-	id := connection.MailID(messageID)
+	id := mailmodel.MailID(messageID)
 	holders := []*record.State{r.records.Get(entryID(id))}
 	if about := r.findThread().about; about != nil {
 		holders = append(holders, ticketservice.WithMerged(r.records, about)...)
@@ -93,7 +93,7 @@ func (r *mailRouter) isCopyOf(received *record.State, readFile func(attachment.F
 		if isCopy, isRead := r.isCopyOfFile(originals[0], readFile); isRead {
 			return isCopy
 		}
-		known := &mail.Mail{From: mail.Address{Email: received.Text(connection.FieldSender)}, Subject: received.Text(trait.FieldTitle)}
+		known := &mail.Mail{From: mail.Address{Email: received.Text(mailmodel.FieldSender)}, Subject: received.Text(trait.FieldTitle)}
 		if r.Subject != "" && !r.HasHeadersOf(known) {
 			return false
 		}

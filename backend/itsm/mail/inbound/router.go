@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -19,7 +19,9 @@ import (
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
@@ -63,7 +65,7 @@ type mailRouter struct {
 // ReceiveMail returns the system edits for a mail. One of them creates the mail's own record together with the ticket or entry that it
 // becomes, so that neither exists without the other.
 func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
-	s := &mailRouter{IncomingMail: a, desk: d, records: d.Records(), id: connection.MailID(a.ID)}
+	s := &mailRouter{IncomingMail: a, desk: d, records: d.Records(), id: mailmodel.MailID(a.ID)}
 	if s.firstCopyOf(a.ID) != nil {
 		s.id = furtherCopyID(a.ID, a.Mailbox.ID)
 	}
@@ -72,13 +74,13 @@ func ReceiveMail(d *desk.Desk, a *IncomingMail) ([]record.Draft, error) {
 	if err := cmp.Or(s.err, s.records.Err()); err != nil {
 		return nil, err
 	}
-	mailRecord := desk.Creation{Kind: connection.KindMail, Site: drafts[0].Space.Site(), Fields: map[string]record.Value{
+	mailRecord := desk.Creation{Kind: mailmodel.KindMail, Site: drafts[0].Space.Site(), Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(s.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID),
-		connection.FieldSender:    record.Text(a.From.Email),
-		connection.FieldMessageID: record.Text(a.messageID()), connection.FieldOutcome: record.Text(outcome),
-		connection.FieldNoReceipt: record.Flag(a.NoReceipt),
+		mailmodel.FieldSender:    record.Text(a.From.Email),
+		mailmodel.FieldMessageID: record.Text(a.messageID()), mailmodel.FieldOutcome: record.Text(outcome),
+		mailmodel.FieldNoReceipt: record.Flag(a.NoReceipt),
 	}}
-	if outcome == connection.SetAside { // any other mail follows the restriction of its ticket
+	if outcome == mailmodel.SetAside { // any other mail follows the restriction of its ticket
 		mailRecord.Fields[record.FieldRestrictedTo] = record.Ref(drafts[0].Space.Team())
 	} else {
 		mailRecord.Fields[connection.FieldAbout] = record.Ref(drafts[0].Mutations[0].Record)
@@ -105,25 +107,25 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 	t := r.withSideConversation(r.findThread())
 	r.weighEvidence(t)
 	t = r.withinEvidence(r.withinRestriction(r.divertFromCopy(t)))
-	machine := slices.ContainsFunc(r.Mailbox.Texts(connection.FieldMachineSenders), func(one string) bool {
+	machine := slices.ContainsFunc(r.Mailbox.Texts(mailmodel.FieldMachineSenders), func(one string) bool {
 		return strings.EqualFold(one, r.From.Email)
 	})
 	recorded := t.about != nil && slices.ContainsFunc(r.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
 	switch {
 	case r.isLoop(), recorded, t.about == nil && r.Reaction && !machine:
-		return connection.SetAside, []record.Draft{{Space: record.RestrictedSpace(r.Site, r.restrictionFor(cmp.Or(t.about, t.related)))}}
+		return mailmodel.SetAside, []record.Draft{{Space: record.RestrictedSpace(r.Site, r.restrictionFor(cmp.Or(t.about, t.related)))}}
 	case t.about == nil:
-		return connection.Opened, r.newTicketDrafts(t)
+		return mailmodel.Opened, r.newTicketDrafts(t)
 	case t.side != (record.ID{}) && len(r.Bounces) == 0:
-		return connection.Noted, r.sideMessageDrafts(t)
+		return mailmodel.Noted, r.sideMessageDrafts(t)
 	case r.Automatic:
-		return connection.Noted, r.automaticMailDrafts(t)
+		return mailmodel.Noted, r.automaticMailDrafts(t)
 	case r.lacksAuthority(t.about):
-		return connection.Noted, r.unverifiedNoteDrafts(t)
+		return mailmodel.Noted, r.unverifiedNoteDrafts(t)
 	case r.rating(t) != nil:
 		draft, err := ticketservice.RatingEdit(r.desk, t.about, r.rating(t), r.message(t))
 		r.err = cmp.Or(r.err, err)
-		return connection.Noted, []record.Draft{draft}
+		return mailmodel.Noted, []record.Draft{draft}
 	}
 	// An agent's mail is passed on to the requester only if it answers a notification that was sent to that agent.
 	proven := r.isVerified && !r.isFromFile() && t.answered != nil && r.isAgent(r.From) &&
@@ -133,13 +135,13 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 	if ticketservice.NeedsFollowUp(r.desk, t.about) && (!internal || r.isRequester(t.about, r.author(t))) {
 		next := r.openFollowUp(t.about)
 		if next == nil || r.lacksAuthority(next) {
-			return connection.Opened, r.newTicketDrafts(t)
+			return mailmodel.Opened, r.newTicketDrafts(t)
 		}
 		t = r.threadOfTicket(next)
 	}
 	m := r.message(t)
 	if m.Mailed, m.Note = !proven, internal; len(r.otherRecipients()) > 0 {
-		m.Header = withParticipants(r.records, t.about, r.header())
+		m.Header = mailservice.WithParticipants(r.records, t.about, r.header())
 	}
 	if !internal {
 		m.Audience = r.audience(t, m.From)
@@ -147,9 +149,9 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 	drafts, assignee := ticketservice.MessageEdits(r.desk, t.about, m), t.about.Ref(trait.FieldAssignee)
 	switch {
 	case !internal && !r.isRequester(t.about, r.sender()):
-		return connection.Replied, r.withStartOfWork(t.about, drafts)
+		return mailmodel.Replied, r.withStartOfWork(t.about, drafts)
 	case !internal:
-		return connection.Replied, drafts
+		return mailmodel.Replied, drafts
 	case proven && t.occasion() == notification.Page && assignee == (record.ID{}):
 		assignment := t.about.SetMutation(trait.FieldAssignee, record.Ref(m.From))
 		assignment.By = m.From
@@ -160,7 +162,7 @@ func (r *mailRouter) route() (outcome string, drafts []record.Draft) {
 		mention := record.Mutation{Op: record.OpAdd, Record: t.about.ID, Field: trait.FieldMentioned, Value: record.Ref(assignee)}
 		drafts[0].Mutations = append(drafts[0].Mutations, mention)
 	}
-	return connection.Noted, drafts
+	return mailmodel.Noted, drafts
 }
 
 // withStartOfWork adds the edit that moves a new ticket out of its initial status, if the first draft is an agent's answer or assignment.

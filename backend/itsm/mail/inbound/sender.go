@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -9,7 +9,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/ticket/correspondence"
 )
 
@@ -71,7 +72,7 @@ func (r *mailRouter) author(t thread) mail.Address {
 
 // answersMailTo reports whether the mail answers one that Holdfast sent to the person with an address alone.
 func (r *mailRouter) answersMailTo(t thread, address mail.Address) bool {
-	if m, _ := AddressedMessage(r.records, t.answered); m != nil {
+	if m, _ := mailservice.AddressedMessage(r.records, t.answered); m != nil {
 		return len(m.Recipients()) == 1 && correspondence.Includes(m.Recipients(), address.Email)
 	}
 	person := r.Book.Correspondent(address.Email)

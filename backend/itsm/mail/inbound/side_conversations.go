@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -49,7 +50,7 @@ func (r *mailRouter) sideOfAnswered(t thread) record.ID {
 	if t.about == nil {
 		return record.ID{}
 	}
-	item, _, _ := AddressedBy(t.answered)
+	item, _, _ := mailservice.AddressedBy(t.answered)
 	if t.earlier != nil {
 		item = entryID(t.earlier.ID)
 	}
@@ -82,7 +83,7 @@ func (r *mailRouter) takesPart(state *record.State, address mail.Address) bool {
 	if person := r.Book.Correspondent(address.Email); person != nil && r.mayWriteOn(state, person.ID) {
 		return true
 	}
-	all := ReplyRecipients(r.records, state)
+	all := mailservice.ReplyRecipients(r.records, state)
 	return correspondence.Includes(all.Recipients(), address.Email)
 }
 
@@ -123,20 +124,20 @@ func (r *mailRouter) header() correspondence.Header {
 
 // isFromBlindCopy reports whether the mail answers a reply that its sender received only as Bcc. A public answer would reveal them.
 func (r *mailRouter) isFromBlindCopy(t thread) bool {
-	m, _ := AddressedMessage(r.records, t.answered)
-	return m != nil && slices.ContainsFunc(append(AddressesOf(r.Book.Correspondent(r.From.Email)), r.From), func(one mail.Address) bool {
+	m, _ := mailservice.AddressedMessage(r.records, t.answered)
+	return m != nil && slices.ContainsFunc(append(mailservice.AddressesOf(r.Book.Correspondent(r.From.Email)), r.From), func(one mail.Address) bool {
 		return correspondence.Includes(m.Bcc, one.Email)
 	})
 }
 
 // markUndelivered queues the edit that marks as failed the delivery to a bounce's address, if the bounced mail had recipients of its own.
 func (r *mailRouter) markUndelivered(t thread, bounce mail.Bounce) {
-	m, _ := AddressedMessage(r.records, t.answered)
+	m, _ := mailservice.AddressedMessage(r.records, t.answered)
 	if m == nil {
 		return
 	}
 	position := slices.IndexFunc(m.Recipients(), func(one mail.Address) bool { return one.Email == bounce.Email })
-	if delivery := r.records.Get(AddressedDeliveryID(m.Ticket, m.ID, position)); delivery != nil {
+	if delivery := r.records.Get(mailservice.AddressedDeliveryID(m.Ticket, m.ID, position)); delivery != nil {
 		r.addPersonEdits(r.desk.UpsertDrafts(desk.Creation{ID: delivery.ID, Fields: map[string]record.Value{
 			connection.FieldDeliveryStatus: record.Text(connection.Failed), connection.FieldLastResponse: record.Text(bounce.Status),
 		}}))

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"slices"
@@ -10,7 +10,9 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -28,7 +30,7 @@ func guardMail(c *desk.GuardContext) (*record.Reason, error) {
 					"Tickets from this source are restricted to a team. Only a member of the team or an administrator can change this setting.",
 				)), nil
 			}
-		case connection.KindMail, connection.KindDelivery:
+		case mailmodel.KindMail, connection.KindDelivery:
 			if forgesMail(c, m) {
 				return desk.Forbidden(i18n.T(
 					"integration.mailBySystem", "The records of received and sent email are kept by the sync nodes and cannot be edited.",
@@ -43,7 +45,7 @@ func guardMail(c *desk.GuardContext) (*record.Reason, error) {
 // at its address, which the stored credential of a whole tenant could read.
 func divertsRestricted(c *desk.GuardContext, m *record.Mutation) bool {
 	isOfOtherTeam := func(conn *record.State) bool {
-		team := conn.Ref(connection.FieldRestrictTo)
+		team := conn.Ref(mailmodel.FieldRestrictTo)
 		return team != record.ID{} && !identity.IsMember(c.Reader, c.Author, team)
 	}
 	conn := c.Existing(m.Record)
@@ -51,20 +53,20 @@ func divertsRestricted(c *desk.GuardContext, m *record.Mutation) bool {
 		return false // a new connection has no stored credential
 	}
 	if isOfOtherTeam(conn) {
-		return m.Writes(connection.FieldRestrictTo, connection.FieldAliases) || m.Writes(sourceFields...)
+		return m.Writes(mailmodel.FieldRestrictTo, mailmodel.FieldAliases) || m.Writes(accessservice.SourceFields...)
 	}
 	return slices.ContainsFunc(c.Records.Find(connection.KindMailbox, nil), func(other *record.State) bool {
 		return isOfOtherTeam(other) && slices.ContainsFunc(m.Pairs(), func(pair record.Pair) bool {
 			return (pair.Field == identity.FieldEmail || pair.Field == connection.FieldUser) &&
-				slices.Contains(connection.AddressesOf(other), strings.ToLower(strings.TrimSpace(pair.Value.AsText())))
+				slices.Contains(mailmodel.AddressesOf(other), strings.ToLower(strings.TrimSpace(pair.Value.AsText())))
 		})
 	})
 }
 
 // threadFields are the fields of a mail or delivery that decide which ticket an answer joins, and where a ticket's email goes.
 var threadFields = []string{
-	connection.FieldAbout, connection.FieldConnection, connection.FieldRecipient, connection.FieldTopic, connection.FieldSender,
-	connection.FieldMessageID, connection.FieldOutcome, connection.FieldDisclosed,
+	connection.FieldAbout, connection.FieldConnection, connection.FieldRecipient, connection.FieldTopic, mailmodel.FieldSender,
+	mailmodel.FieldMessageID, mailmodel.FieldOutcome, connection.FieldDisclosed,
 }
 
 // forgesMail reports whether anything but a mailbox writes threadFields. A channel's test message, which is about no record, and the
@@ -88,7 +90,7 @@ func forgesMail(c *desk.GuardContext, m *record.Mutation) bool {
 // withinAuthority returns a mail's edits on behalf of the mailbox's responsible person. What that person may not do is left out, and a
 // note on the record says so. A rating stays the system's edit, because it is the statement of the requester who received the survey.
 func (r *mailRouter) withinAuthority(drafts []record.Draft) (limited []record.Draft) {
-	authority := AuthorityOf(r.records, r.Mailbox)
+	authority := accessservice.AuthorityOf(r.records, r.Mailbox)
 	for _, draft := range drafts {
 		var held []record.Mutation
 		if !slices.ContainsFunc(draft.Mutations, func(m record.Mutation) bool { return m.Field == ticket.FieldRatings }) {

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -12,7 +12,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
@@ -26,25 +27,25 @@ func HeldMailID(mailbox record.ID, raw []byte) record.ID { return uuid.NewSHA1(m
 func HoldSpam(d *desk.Desk, a *IncomingMail, id record.ID) ([]record.Draft, error) {
 	r := &mailRouter{IncomingMail: a, desk: d, records: d.Records(), id: id}
 	isBlocked := len(blocksOf(r.records, a.Mailbox.ID, a.From.Email, r.requester().Email)) > 0
-	verdict := a.Verdict(connection.ReceiverOf(a.Mailbox))
+	verdict := a.Verdict(mailmodel.ReceiverOf(a.Mailbox))
 	if !a.Spam && !isBlocked && verdict != mail.Failed && verdict != mail.Doubted || a.Held != nil {
 		return nil, r.records.Err()
 	}
-	t, outcome := r.withSideConversation(r.findThread()), connection.HeldAsSpam
+	t, outcome := r.withSideConversation(r.findThread()), mailmodel.HeldAsSpam
 	r.weighEvidence(t)
 	isSpam := a.Spam && !r.isGenuineAnswer(t)
 	if isBlocked {
-		outcome = connection.HeldAsBlocked
+		outcome = mailmodel.HeldAsBlocked
 	} else if !isSpam && !r.failsSenderCheck(t) {
 		return nil, r.records.Err()
 	}
-	held := desk.Creation{Kind: connection.KindMail, Site: a.Site, Fields: map[string]record.Value{
+	held := desk.Creation{Kind: mailmodel.KindMail, Site: a.Site, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(r.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID),
-		connection.FieldSender: record.Text(r.requester().Email), connection.FieldOutcome: record.Text(outcome),
+		mailmodel.FieldSender: record.Text(r.requester().Email), mailmodel.FieldOutcome: record.Text(outcome),
 		record.FieldRestrictedTo: record.Ref(r.restrictionFor(cmp.Or(t.about, t.related))),
 	}}
 	if !isBlocked && !isSpam {
-		held.Fields[connection.FieldSenderFailed] = record.Flag(true)
+		held.Fields[mailmodel.FieldSenderFailed] = record.Flag(true)
 	}
 	draft, err := ticketservice.CreationFromMessage(d, held, &ticketservice.Message{
 		ID: id, Action: desk.ActionMail, Files: []attachment.File{a.Original},
@@ -76,16 +77,16 @@ func (r *mailRouter) isGenuineAnswer(t thread) bool {
 
 // AwaitsDecision reports whether a mail is held only for a failed sender check, and its sender has not been blocked since.
 func AwaitsDecision(records *desk.RecordCache, held *record.State) bool {
-	return held.Shown(connection.FieldSenderFailed).AsFlag() &&
-		len(blocksOf(records, held.Ref(connection.FieldConnection), held.Text(connection.FieldSender))) == 0
+	return held.Shown(mailmodel.FieldSenderFailed).AsFlag() &&
+		len(blocksOf(records, held.Ref(connection.FieldConnection), held.Text(mailmodel.FieldSender))) == 0
 }
 
 // ReleaseSpam asks the leader to receive a held mail. Repeating it changes nothing. It fails with fault.Invalid if the mail has expired or
 // was erased.
 func ReleaseSpam(ctx context.Context, r *site.ReadContext, id string) (HeldMail, error) {
-	held, err := r.Find(ctx, connection.KindMail, id)
-	if err == nil && held.Text(connection.FieldOutcome) != connection.Released {
-		release := held.SetMutation(connection.FieldOutcome, record.Text(connection.Released))
+	held, err := r.Find(ctx, mailmodel.KindMail, id)
+	if err == nil && held.Text(mailmodel.FieldOutcome) != mailmodel.Released {
+		release := held.SetMutation(mailmodel.FieldOutcome, record.Text(mailmodel.Released))
 		held, err = r.Desk.Edit(ctx, r.Actor, desk.Intent{Record: held.ID, Mutations: []record.Mutation{release}})
 	}
 	if err != nil {
@@ -96,10 +97,10 @@ func ReleaseSpam(ctx context.Context, r *site.ReadContext, id string) (HeldMail,
 
 // HasOtherCopy reports whether a raw mail has been received, or is held unexpired, by any mailbox.
 func HasOtherCopy(records *desk.RecordCache, raw []byte) bool {
-	id := connection.MailID(mail.Read(raw).ID)
+	id := mailmodel.MailID(mail.Read(raw).ID)
 	return records.Get(id) != nil || records.Get(entryID(id)) != nil ||
 		slices.ContainsFunc(records.Find(connection.KindMailbox, nil), func(mailbox *record.State) bool {
 			held := records.Get(HeldMailID(mailbox.ID, raw))
-			return held != nil && held.Text(connection.FieldOutcome) != connection.Expired
+			return held != nil && held.Text(mailmodel.FieldOutcome) != mailmodel.Expired
 		})
 }

@@ -1,4 +1,4 @@
-package service
+package inbound
 
 import (
 	"cmp"
@@ -15,7 +15,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/site"
 )
 
@@ -57,16 +58,16 @@ type HeldMailContent struct {
 
 // MailWithOutcome returns the records of received mail that have one of some outcomes, oldest first.
 func MailWithOutcome(records *desk.RecordCache, outcomes ...string) []*record.State {
-	listed := records.Find(connection.KindMail, map[string][]string{connection.FieldOutcome: outcomes})
-	return slices.DeleteFunc(listed, func(one *record.State) bool { return !slices.Contains(outcomes, one.Text(connection.FieldOutcome)) })
+	listed := records.Find(mailmodel.KindMail, map[string][]string{mailmodel.FieldOutcome: outcomes})
+	return slices.DeleteFunc(listed, func(one *record.State) bool { return !slices.Contains(outcomes, one.Text(mailmodel.FieldOutcome)) })
 }
 
 // ListSpam returns a page of the held mail that the reader may see.
 func ListSpam(_ context.Context, r *site.ReadContext, in *SpamQuery) (HeldMails, error) {
-	all := MailWithOutcome(r.Cache, connection.HeldAsSpam, connection.HeldAsBlocked, connection.Released)
+	all := MailWithOutcome(r.Cache, mailmodel.HeldAsSpam, mailmodel.HeldAsBlocked, mailmodel.Released)
 	wanted := collation.Fold(strings.TrimSpace(in.Text))
 	all = slices.DeleteFunc(all, func(held *record.State) bool {
-		return !strings.Contains(collation.Fold(held.Text(trait.FieldTitle)+" "+held.Text(connection.FieldSender)), wanted)
+		return !strings.Contains(collation.Fold(held.Text(trait.FieldTitle)+" "+held.Text(mailmodel.FieldSender)), wanted)
 	})
 	slices.Reverse(all)
 	list := HeldMails{Mails: []HeldMail{}, Total: len(all), Pages: (len(all) + spamPageRows - 1) / spamPageRows}
@@ -78,12 +79,12 @@ func ListSpam(_ context.Context, r *site.ReadContext, in *SpamQuery) (HeldMails,
 }
 
 func heldMailView(r *site.ReadContext, held *record.State) HeldMail {
-	sender := held.Text(connection.FieldSender)
+	sender := held.Text(mailmodel.FieldSender)
 	return HeldMail{
 		ID: held.ID.String(), Subject: held.Text(trait.FieldTitle), Sender: sender, Mailbox: receivingAddress(r.Cache, held),
-		At: held.Created.When().Time(), Released: held.Text(connection.FieldOutcome) == connection.Released,
+		At: held.Created.When().Time(), Released: held.Text(mailmodel.FieldOutcome) == mailmodel.Released,
 		Blocked:      len(blocksOf(r.Cache, held.Ref(connection.FieldConnection), sender)) > 0,
-		SenderFailed: held.Shown(connection.FieldSenderFailed).AsFlag(),
+		SenderFailed: held.Shown(mailmodel.FieldSenderFailed).AsFlag(),
 	}
 }
 
@@ -94,7 +95,7 @@ func receivingAddress(records *desk.RecordCache, received *record.State) string 
 
 // ReadSpam returns the content of a held mail. It fails with fault.NotFound if the original is erased, or hidden from the reader.
 func ReadSpam(ctx context.Context, r *site.ReadContext, id string) (none HeldMailContent, _ error) {
-	held, err := r.Find(ctx, connection.KindMail, id)
+	held, err := r.Find(ctx, mailmodel.KindMail, id)
 	if err != nil {
 		return none, err
 	}

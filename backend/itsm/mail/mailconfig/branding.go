@@ -1,5 +1,5 @@
 // Package integrationconfig loads the organisation's branding, which mails and the portal share.
-package integrationconfig
+package mailconfig
 
 import (
 	"encoding/base64"

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"slices"
@@ -11,8 +11,10 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/maillayout"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/inbound"
+	"holdfast/backend/itsm/mail/mailmodel"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -24,7 +26,7 @@ func (s *mailSender) composeAddressed(records *desk.RecordCache, a *addressedMai
 	} else {
 		message, err = s.compose(records, envelope{sharedReply(records, a)})
 	}
-	own := integrationservice.MailboxAddresses(records)
+	own := mailservice.MailboxAddresses(records)
 	message.To, message.Cc = correspondence.Without(a.current.To, own), correspondence.Without(a.current.Cc, own)
 	message.Bcc = correspondence.Without(a.current.Bcc, own)
 	if len(a.addresses) < len(message.Recipients()) {
@@ -37,9 +39,9 @@ func (s *mailSender) composeAddressed(records *desk.RecordCache, a *addressedMai
 func sharedReply(records *desk.RecordCache, a *addressedMail) pendingNotice {
 	notice := a.notice
 	requester := records.Get(notice.about.Ref(trait.FieldCaller))
-	if correspondence.Overlap(a.current.To, integrationservice.AddressesOf(requester)) {
+	if correspondence.Overlap(a.current.To, mailservice.AddressesOf(requester)) {
 		notice.to, notice.Person = requester, requester.ID
-	} else if correspondence.Overlap(a.current.Cc, integrationservice.AddressesOf(requester)) {
+	} else if correspondence.Overlap(a.current.Cc, mailservice.AddressesOf(requester)) {
 		notice.to = &record.State{ID: requester.ID} // they get their link to the portal, but the greeting is not for them
 	}
 	return notice
@@ -72,7 +74,7 @@ func (s *mailSender) composeSide(records *desk.RecordCache, a *addressedMail) (*
 	if len(earlier) > 0 {
 		subject = "Re: " + subject
 	}
-	message := s.newMail(records, s.connection, subject, content)
+	message := s.newMail(records, s.Connection, subject, content)
 	message.ID, message.Submitted = sideMessageID(notice.delivery.ID, message.From.Email), ""
 	message.References = s.sideReferences(records, tickets, earlier)
 	return message, s.attachFiles(message, envelope{notice})
@@ -85,12 +87,12 @@ func sideMessageID(delivery record.ID, from string) string { return mail.Message
 func (s *mailSender) sideReferences(records *desk.RecordCache, tickets []*record.State, messages []correspondence.Message) (ids []string) {
 	known := map[record.ID]string{}
 	for _, state := range tickets {
-		for _, received := range records.Referring(connection.KindMail, connection.FieldAbout, state.ID) {
-			known[integrationservice.EntryOfMail(received)] = received.Text(connection.FieldMessageID)
+		for _, received := range records.Referring(mailmodel.KindMail, connection.FieldAbout, state.ID) {
+			known[inbound.EntryOfMail(received)] = received.Text(mailmodel.FieldMessageID)
 		}
 		for _, m := range messages {
-			if delivery := records.Get(integrationservice.AddressedDeliveryID(state.ID, m.ID, 0)); delivery != nil {
-				known[m.ID] = sideMessageID(delivery.ID, s.connection.Text(identity.FieldEmail))
+			if delivery := records.Get(mailservice.AddressedDeliveryID(state.ID, m.ID, 0)); delivery != nil {
+				known[m.ID] = sideMessageID(delivery.ID, s.Connection.Text(identity.FieldEmail))
 			}
 		}
 	}

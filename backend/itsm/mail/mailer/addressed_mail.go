@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"cmp"
@@ -12,8 +12,9 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/inbound"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/correspondence"
@@ -21,7 +22,7 @@ import (
 )
 
 // addAddressedDeliveries adds a delivery for each recipient of the messages that an edit sends to recipients of their own.
-func (b *deliveryBatch) addAddressedDeliveries(state *record.State, edit record.EditID, connections []*record.State) {
+func (b deliveryBatch) addAddressedDeliveries(state *record.State, edit record.EditID, mailboxes []*record.State) {
 	if !ticket.IsTicket(state.Kind) {
 		return
 	}
@@ -30,10 +31,10 @@ func (b *deliveryBatch) addAddressedDeliveries(state *record.State, edit record.
 			continue
 		}
 		for position, recipient := range m.Recipients() {
-			if about := b.records.Get(m.PartyOf(recipient.Email)); about != nil {
-				b.addDelivery(
-					b.mailboxFor(about, connections), about, integrationservice.AddressedDeliveryID(state.ID, m.ID, position), record.ID{},
-					integrationservice.AddressedTopic(&m, position),
+			if about := b.Records.Get(m.PartyOf(recipient.Email)); about != nil {
+				b.Add(
+					b.mailboxFor(about, mailboxes), about, mailservice.AddressedDeliveryID(state.ID, m.ID, position), record.ID{},
+					mailservice.AddressedTopic(&m, position),
 				)
 			}
 		}
@@ -57,10 +58,10 @@ func (s *mailSender) addressedMails(ctx context.Context, records *desk.RecordCac
 	own := ownAddresses(records)
 	for _, delivery := range deliveries {
 		about := records.Get(delivery.Ref(connection.FieldAbout))
-		if _, _, is := integrationservice.AddressedBy(delivery); !is || about == nil {
+		if _, _, is := mailservice.AddressedBy(delivery); !is || about == nil {
 			continue
 		}
-		m, position := integrationservice.AddressedMessage(records, delivery)
+		m, position := mailservice.AddressedMessage(records, delivery)
 		if m == nil || about.Archived || records.Get(m.Ticket).Archived || slices.Contains(own, m.Recipients()[position].Email) ||
 			m.PartyOf(m.Recipients()[position].Email) != about.ID {
 			obsolete = append(obsolete, delivery)
@@ -73,7 +74,7 @@ func (s *mailSender) addressedMails(ctx context.Context, records *desk.RecordCac
 		all[at].due, all[at].addresses = append(all[at].due, delivery), append(all[at].addresses, m.Recipients()[position].Email)
 	}
 	slices.SortStableFunc(all, func(a, b addressedMail) int { return cmp.Compare(a.At, b.At) })
-	return all, cmp.Or(records.Err(), s.recordAttempt(ctx, obsolete, connection.Dropped, nil, time.Time{}))
+	return all, cmp.Or(records.Err(), s.RecordAttempt(ctx, obsolete, connection.Dropped, nil, time.Time{}))
 }
 
 // readyAddressedMails returns those of the emails that can be sent now, and the replies among them that later mail must wait for. A reply
@@ -82,7 +83,7 @@ func (s *mailSender) readyAddressedMails(
 	ctx context.Context, records *desk.RecordCache, all []addressedMail,
 ) (ready []addressedMail, leading []pendingNotice, err error) {
 	for _, one := range all {
-		if s.Services.Now().Sub(one.At.Time()).Abs() >= batchDelay && one.isComplete(records) {
+		if s.Now().Sub(one.At.Time()).Abs() >= batchDelay && one.isComplete(records) {
 			if err := s.dropFormerRecipients(ctx, records, &one); err != nil {
 				return nil, nil, err
 			}
@@ -111,7 +112,7 @@ func (s *mailSender) dropFormerRecipients(ctx context.Context, records *desk.Rec
 	if err != nil {
 		return err
 	}
-	a.current = integrationservice.CurrentRecipients(records, book, a.Message, a.notice.about)
+	a.current = mailservice.CurrentRecipients(records, book, a.Message, a.notice.about)
 	if len(a.current.To) == 0 { // spam filters distrust an email without To
 		a.current.To, a.current.Cc = a.current.Cc, nil
 	}
@@ -130,7 +131,7 @@ func addressedNotice(records *desk.RecordCache, about *record.State, m *correspo
 	return pendingNotice{
 		Notice: notification.Notice{Origin: m.Origin, Occasion: notification.Answer, Text: m.Text, Source: m.Ticket, Item: m.ID},
 		about:  about, to: &record.State{}, files: entryfile.Of(records.Get(m.Ticket)).Files(m.ID),
-		delivery: records.Get(integrationservice.AddressedDeliveryID(m.Ticket, m.ID, m.PositionsOf(about.ID)[0])),
+		delivery: records.Get(mailservice.AddressedDeliveryID(m.Ticket, m.ID, m.PositionsOf(about.ID)[0])),
 	}
 }
 
@@ -138,7 +139,7 @@ func addressedNotice(records *desk.RecordCache, about *record.State, m *correspo
 // one mail, although the deliveries are committed one by one.
 func (a *addressedMail) isComplete(records *desk.RecordCache) bool {
 	for _, position := range a.PositionsOf(a.notice.about.ID) {
-		delivery := records.Get(integrationservice.AddressedDeliveryID(a.Ticket, a.ID, position))
+		delivery := records.Get(mailservice.AddressedDeliveryID(a.Ticket, a.ID, position))
 		if delivery == nil || delivery.Integer(connection.FieldAttempts) == 0 && !slices.Contains(a.due, delivery) {
 			return false
 		}
@@ -150,7 +151,7 @@ func (a *addressedMail) isComplete(records *desk.RecordCache) bool {
 func (s *mailSender) sendAddressed(ctx context.Context, sender remote.Sender, records *desk.RecordCache, a *addressedMail) error {
 	message, err := s.composeAddressed(records, a)
 	if err == nil {
-		sender.SetLocale(s.desk.LocaleFor(s.connection))
+		sender.SetLocale(s.Desk.LocaleFor(s.Connection))
 		err = sender.Send(message)
 	}
 	refused, isPartial := errors.AsType[remote.RecipientRejections](err)
@@ -164,7 +165,7 @@ func (s *mailSender) sendAddressed(ctx context.Context, sender remote.Sender, re
 			sent = append(sent, a.due[i])
 		}
 	}
-	if err := s.recordAttempt(ctx, sent, connection.Sent, nil, time.Time{}); err != nil {
+	if err := s.RecordAttempt(ctx, sent, connection.Sent, nil, time.Time{}); err != nil {
 		return err
 	}
 	for i, address := range a.addresses {
@@ -184,12 +185,12 @@ func (s *mailSender) sendAddressed(ctx context.Context, sender remote.Sender, re
 func (s *mailSender) handleRefusal(
 	ctx context.Context, about, delivery *record.State, address string, rejection *remote.Rejection, blamesAddress bool,
 ) error {
-	if failed, err := s.scheduleRetry(ctx, []*record.State{delivery}, rejection); err != nil || !failed {
+	if failed, err := s.ScheduleRetry(ctx, []*record.State{delivery}, rejection); err != nil || !failed {
 		return err
 	}
-	bounce := mail.Bounce{Email: address, Status: rejection.Status, Diagnosis: s.sanitiseResponse(rejection).AsText()}
-	note := integrationservice.BounceNote(s.desk.LocaleFor(s.connection), bounce)
-	if err := s.commit(ctx, integrationservice.AssigneeNote(about, delivery.ID, note)); err != nil {
+	bounce := mail.Bounce{Email: address, Status: rejection.Status, Diagnosis: s.SanitiseResponse(rejection).AsText()}
+	note := inbound.BounceNote(s.Desk.LocaleFor(s.Connection), bounce)
+	if err := s.Commit(ctx, inbound.AssigneeNote(about, delivery.ID, note)); err != nil {
 		return err
 	}
 	book, err := s.AddressBook()
@@ -197,5 +198,5 @@ func (s *mailSender) handleRefusal(
 	if person == nil || !blamesAddress || !bounce.IsBadAddress() {
 		return err
 	}
-	return s.upsert(ctx, desk.Creation{ID: person.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}})
+	return s.Upsert(ctx, desk.Creation{ID: person.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}})
 }

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"context"
@@ -15,8 +15,9 @@ import (
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/inbound"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/remote"
@@ -30,7 +31,7 @@ const missingFileWarning = time.Hour
 // recipient's person record; an agent who is notified of a reply on a ticket gets no files, and opens them in Holdfast.
 func (s *mailSender) filesFor(records *desk.RecordCache, n *notification.Notice, to *record.State) []attachment.File {
 	source := records.Get(n.Source)
-	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.IsTicket(source.Kind) && s.desk.IsAgent(to.ID)) {
+	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.IsTicket(source.Kind) && s.Desk.IsAgent(to.ID)) {
 		return nil
 	}
 	return entryfile.Of(source).Files(n.Item)
@@ -64,18 +65,18 @@ func (s *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, 
 		}
 	}
 	missingFile := connection.AttachmentMissing.String()
-	waited := s.Services.Now().Sub(notice.delivery.Created.At.Time())
+	waited := s.Now().Sub(notice.delivery.Created.At.Time())
 	if waited >= batchDelay && notice.delivery.Text(connection.FieldLastResponse) != missingFile {
-		return s.upsert(ctx, desk.Creation{
+		return s.Upsert(ctx, desk.Creation{
 			ID: notice.delivery.ID, Fields: map[string]record.Value{connection.FieldLastResponse: record.Text(missingFile)},
 		})
 	}
 	source, warning := records.Get(notice.Source), uuid.NewSHA1(notice.Item, []byte("missing file"))
-	if waited < missingFileWarning || integrationservice.HasNote(s.desk.Records().Get(source.ID), warning) {
+	if waited < missingFileWarning || mailservice.HasNote(s.Desk.Records().Get(source.ID), warning) {
 		return nil
 	}
-	text := integrationservice.FileDelayNote(s.desk.LocaleFor(s.connection), missing[0].Name)
-	return s.commit(ctx, integrationservice.AssigneeNote(source, warning, text))
+	text := mailservice.FileDelayNote(s.Desk.LocaleFor(s.Connection), missing[0].Name)
+	return s.Commit(ctx, inbound.AssigneeNote(source, warning, text))
 }
 
 // split divides the notices meant for one mail into several mails, so that the attachments of each stay within entryfile.BytesMax. It
@@ -103,7 +104,7 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 	for _, notice := range e {
 		if entryfile.Size(notice.files) > entryfile.BytesMax {
 			tooLarge := i18n.T("connector.attachmentsTooLarge", "The attachments are larger than 25 MiB in total. Send smaller files.")
-			return &remote.Rejection{Response: s.desk.LocaleFor(s.connection).Text(tooLarge), Permanent: true}
+			return &remote.Rejection{Response: s.Desk.LocaleFor(s.Connection).Text(tooLarge), Permanent: true}
 		}
 		for _, file := range notice.files {
 			if attached[file.ID] {
@@ -112,7 +113,7 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 			attached[file.ID] = true
 			content, err := s.readFile(file)
 			if err != nil {
-				return &remote.Rejection{Response: s.desk.LocaleFor(s.connection).Text(fault.MessageOf(err))}
+				return &remote.Rejection{Response: s.Desk.LocaleFor(s.Connection).Text(fault.MessageOf(err))}
 			}
 			part := mail.File{Name: file.Name, Media: file.Media, Content: content}
 			// The path names the record on which the picture was pasted, which is another one after a move.
@@ -127,6 +128,6 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 }
 
 // readFile returns the whole content of an attachment that is on this node.
-func (j *job) readFile(file attachment.File) ([]byte, error) {
-	return integrationservice.ReadStoredFile(j.Services, file)
+func (c *Mailer) readFile(file attachment.File) ([]byte, error) {
+	return inbound.ReadStoredFile(c.Services, file)
 }

@@ -1,7 +1,6 @@
-package connector
+package mailer
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -15,8 +14,9 @@ import (
 	"holdfast/backend/format/branding"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/maillayout"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -26,12 +26,12 @@ const referencesMax = 10
 
 // newMail returns an auto-generated mail from a mailbox, with the content in the organisation's layout. The caller sets its ID and its
 // recipients.
-func (c *Connector) newMail(records *desk.RecordCache, mailbox *record.State, subject string, content *maillayout.Message) *mail.Outgoing {
+func (c *Mailer) newMail(records *desk.RecordCache, mailbox *record.State, subject string, content *maillayout.Message) *mail.Outgoing {
 	message := &mail.Outgoing{
-		From: integrationservice.SenderOf(mailbox), Subject: subject, Date: c.Services.Now(), Submitted: mail.Generated,
+		From: mailservice.SenderOf(mailbox), Subject: subject, Date: c.Now(), Submitted: mail.Generated,
 	}
 	content.Fill(message, desk.Memoise(records, brandingKey{}, func() branding.Branding {
-		return integrationservice.Branding(c.Services.Config.Published().Configuration(), records)
+		return mailservice.Branding(c.Services.Config.Published().Configuration(), records)
 	}))
 	return message
 }
@@ -40,17 +40,17 @@ type brandingKey struct{}
 
 // SendNow sends a mail directly from this node, without a delivery record. It is for mail that expires quickly and must not be stored.
 // With an empty address it only connects, and fails as a real attempt would.
-func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subject string, content *maillayout.Message) error {
+func (c *Mailer) SendNow(ctx context.Context, mailbox *record.State, to, subject string, content *maillayout.Message) error {
 	if to == "" {
 		return c.sendDirectly(ctx, mailbox, nil)
 	}
-	message := c.newMail(c.desk.CommittedRecords(), mailbox, subject, content)
+	message := c.newMail(c.Desk.CommittedRecords(), mailbox, subject, content)
 	message.ID, message.To = mail.MessageID("", uuid.New(), message.From.Email), []mail.Address{{Email: to}}
 	return c.sendDirectly(ctx, mailbox, message)
 }
 
 // sendDirectly connects to a mailbox's server, sends a mail unless it is nil, and disconnects.
-func (c *Connector) sendDirectly(ctx context.Context, mailbox *record.State, message *mail.Outgoing) error {
+func (c *Mailer) sendDirectly(ctx context.Context, mailbox *record.State, message *mail.Outgoing) error {
 	account, err := c.sendingAccount(mailbox)
 	if err != nil {
 		return err
@@ -78,15 +78,15 @@ func (s *mailSender) compose(records *desk.RecordCache, e envelope) (*mail.Outgo
 	first, content := &e[0], s.content(records, e)
 	to := mail.Address{Name: first.to.Text(identity.FieldTitle), Email: identity.Address(first.to)}
 	if content.IsDigest() {
-		digest := s.newMail(records, s.connection, content.Subject(), content.Message())
+		digest := s.newMail(records, s.Connection, content.Subject(), content.Message())
 		digest.To = []mail.Address{to}
 		// a reply to a digest belongs to none of its records
 		digest.ID = mail.MessageID("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
 		return digest, nil
 	}
-	references := threadReferences(records, first.about, s.connection.Text(identity.FieldEmail))
+	references := threadReferences(records, first.about, s.Connection.Text(identity.FieldEmail))
 	content.Continues = len(references) > 1
-	message := s.newMail(records, s.connection, content.Subject(), content.Message())
+	message := s.newMail(records, s.Connection, content.Subject(), content.Message())
 	message.To = []mail.Address{to}
 	message.ID = mail.MessageID(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, message.From.Email)
 	message.References, message.Submitted = references, e.autoSubmitted()
@@ -118,13 +118,6 @@ func (e envelope) autoSubmitted() string {
 	return submitted
 }
 
-// ActivePortal returns the record of the portal that is being served, or nil.
-func ActivePortal(records *desk.RecordCache) *record.State {
-	return cmp.Or(slices.DeleteFunc(records.Find(connection.KindPortal, nil), func(portal *record.State) bool {
-		return !connection.IsActive(portal)
-	})...)
-}
-
 // threadReferences returns a Message-ID that all mails about a record from the address from share, followed by those of the latest
 // incoming mails. It leaves out mails that became work notes, and those of people who joined through a merge, because a Message-ID often
 // reveals its sender.
@@ -142,10 +135,10 @@ func ownReferences(records *desk.RecordCache, about *record.State, from string) 
 		private[reply.Edit] = ticketservice.JoinedByMerge(records, about, reply.Author) ||
 			!ticket.AudienceIncludes(ticket.AudienceOf(about.ID, reply), about.ID)
 	}
-	for _, received := range records.Referring(connection.KindMail, connection.FieldAbout, about.ID) {
-		if received.Text(connection.FieldOutcome) != connection.Noted && !private[received.Created.Edit] &&
-			received.Text(connection.FieldMessageID) != "" {
-			ids = append(ids, received.Text(connection.FieldMessageID))
+	for _, received := range records.Referring(mailmodel.KindMail, connection.FieldAbout, about.ID) {
+		if received.Text(mailmodel.FieldOutcome) != mailmodel.Noted && !private[received.Created.Edit] &&
+			received.Text(mailmodel.FieldMessageID) != "" {
+			ids = append(ids, received.Text(mailmodel.FieldMessageID))
 		}
 	}
 	return append(

@@ -1,12 +1,12 @@
-package connector
+package mailer
 
 import (
 	"slices"
 	"time"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/notification"
 )
 
@@ -20,14 +20,14 @@ func (s *mailSender) withoutFallbackMail(pending []pendingNotice) (remaining []p
 	if len(pending) == 0 {
 		return nil, nil
 	}
-	records, now := s.desk.Records(), s.Services.Now()
-	hasSenders := integrationservice.HasFallbackSenders(records)
+	records, now := s.Desk.Records(), s.Now()
+	hasSenders := pagingservice.HasFallbackSenders(records)
 	for _, notice := range pending {
 		seen := slices.MaxFunc([]time.Time{notice.delivery.Created.At.Time(), s.started}, time.Time.Compare)
 		switch {
 		case !slices.Contains(fallbackOccasions, notice.Occasion):
 			remaining = append(remaining, notice)
-		case integrationservice.IsMailedByFallback(records, &notice.Notice):
+		case pagingservice.IsMailedByFallback(records, &notice.Notice):
 			sent = append(sent, notice.delivery)
 		case !hasSenders || !outbound.MayBeSentAlready(notice.At.Time(), seen, s.started) || now.Sub(seen) >= outbound.ReturnHold:
 			remaining = append(remaining, notice)

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"cmp"
@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/maillayout"
-	"holdfast/backend/itsm/integration/mailcontent"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/mail/mailcontent"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/correspondence"
@@ -30,15 +30,15 @@ func (s *mailSender) history(records *desk.RecordCache, locale i18n.Locale, e en
 		return nil
 	}
 	hasDescription := slices.ContainsFunc(e, func(n pendingNotice) bool { return mailcontent.RepeatsDescription(n.Occasion) })
-	for _, m := range integrationservice.EarlierMessages(records, about, readers) {
+	for _, m := range mailservice.EarlierMessages(records, about, readers) {
 		if m.ID == (record.ID{}) && hasDescription || m.When() > e[len(e)-1].When() ||
 			m.ID != (record.ID{}) && slices.ContainsFunc(e, func(n pendingNotice) bool { return n.Item == m.ID }) {
 			continue
 		}
 		if m.ID == (record.ID{}) {
-			m.Text = s.desk.Approvals().FormOf(about).Display(m.Text, locale)
+			m.Text = s.Desk.Approvals().FormOf(about).Display(m.Text, locale)
 		}
-		all = append(all, mailcontent.Message{Author: s.desk.NameOf(m.Author), At: m.When().Time(), Text: m.Text})
+		all = append(all, mailcontent.Message{Author: s.Desk.NameOf(m.Author), At: m.When().Time(), Text: m.Text})
 		if len(all) > maillayout.HistoryEntriesMax { // one more than is shown, so that the mail says that there are more
 			break
 		}
@@ -58,19 +58,19 @@ func (e envelope) hasHistory(records *desk.RecordCache) bool {
 }
 
 // readers returns everybody who receives the mail for a notice, or nothing if that is not known.
-func (s *mailSender) readers(records *desk.RecordCache, notice *pendingNotice) (all []integrationservice.MailReader) {
-	shared, _ := integrationservice.AddressedMessage(records, notice.delivery)
+func (s *mailSender) readers(records *desk.RecordCache, notice *pendingNotice) (all []mailservice.MailReader) {
+	shared, _ := mailservice.AddressedMessage(records, notice.delivery)
 	if shared == nil {
-		return []integrationservice.MailReader{{Email: identity.Address(notice.to), Person: notice.to.ID}}
+		return []mailservice.MailReader{{Email: identity.Address(notice.to), Person: notice.to.ID}}
 	}
 	book, err := s.AddressBook()
 	if err != nil {
 		return nil
 	}
-	current := integrationservice.CurrentRecipients(records, book, shared, notice.about)
-	for _, recipient := range correspondence.Without(current.Recipients(), integrationservice.MailboxAddresses(records)) {
+	current := mailservice.CurrentRecipients(records, book, shared, notice.about)
+	for _, recipient := range correspondence.Without(current.Recipients(), mailservice.MailboxAddresses(records)) {
 		person := cmp.Or(book.ByAddress(recipient.Email), &record.State{})
-		all = append(all, integrationservice.MailReader{Email: recipient.Email, Person: person.ID})
+		all = append(all, mailservice.MailReader{Email: recipient.Email, Person: person.ID})
 	}
 	return all
 }

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"cmp"
@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/inbound"
 	"holdfast/backend/remote"
 )
 
@@ -25,7 +25,7 @@ const (
 	firstRetry = 2 * time.Second
 )
 
-// mailReader fetches the messages of one mailbox. It outlives its connections, so that each one makes progress even if the server
+// mailReader fetches the messages of one mailbox. It outlives its mailboxes, so that each one makes progress even if the server
 // keeps cutting them.
 type mailReader struct {
 	*job
@@ -43,7 +43,7 @@ func newMailReader(j *job) *mailReader {
 // run opens the mailbox and receives its mail whenever some arrives, and at least every inboxPollInterval, until the connection fails
 // or ctx ends.
 func (r *mailReader) run(ctx context.Context) error {
-	account, err := r.account(r.connection)
+	account, err := r.account(r.Connection)
 	if err != nil {
 		return err
 	}
@@ -70,8 +70,8 @@ func (r *mailReader) run(ctx context.Context) error {
 // isImported reports whether the mail with a Message-ID has come through this mailbox and is committed. A message that arrived
 // after that import may be another one that reuses the Message-ID.
 func (r *mailReader) isImported(messageID string, arrived time.Time) bool {
-	known, err := integrationservice.ReceivedMail(r.desk, &integrationservice.IncomingMail{
-		Mail: &mail.Mail{ID: messageID}, Mailbox: r.connection,
+	known, err := inbound.ReceivedMail(r.Desk, &inbound.IncomingMail{
+		Mail: &mail.Mail{ID: messageID}, Mailbox: r.Connection,
 	})
 	return err == nil && known != nil && known.Pending == 0 && !arrived.After(known.Created.At.Time())
 }
@@ -79,7 +79,7 @@ func (r *mailReader) isImported(messageID string, arrived time.Time) bool {
 // readFolder imports the mailbox's unprocessed messages, then saves the bookmark and reports unreadable messages on the connection. New
 // messages come first and those that failed before last, because a damaged one may end the connection.
 func (r *mailReader) readFolder(ctx context.Context, inbox remote.Inbox) error {
-	start := inbox.Resume(connection.DecodePosition[remote.Bookmark](r.progress()))
+	start := inbox.Resume(connection.DecodePosition[remote.Bookmark](r.Progress()))
 	if start.Validity != r.bookmark.Validity { // the server has renumbered the folder
 		clear(r.unmarked)
 		clear(r.unreadable)
@@ -99,12 +99,12 @@ func (r *mailReader) readFolder(ctx context.Context, inbox remote.Inbox) error {
 	r.bookmark.Delta, r.bookmark.Newest = end.Delta, end.Newest
 	maps.DeleteFunc(r.unreadable, func(key remote.MessageKey, _ string) bool { return !slices.Contains(r.bookmark.Retry, key) })
 	if len(r.unreadable) == 0 {
-		return r.reportSuccess(ctx, r.bookmark)
+		return r.ReportSuccess(ctx, r.bookmark)
 	}
-	r.succeeded = true
-	return r.updateProgress(ctx, map[string]record.Value{
+	r.Succeeded = true
+	return r.UpdateProgress(ctx, map[string]record.Value{
 		connection.FieldError:        record.Text(connection.UnreadableMail.String()),
-		connection.FieldLastResponse: r.sanitiseResponse(r.unreadableList()),
+		connection.FieldLastResponse: r.SanitiseResponse(r.unreadableList()),
 		connection.FieldPosition:     connection.EncodePosition(r.bookmark),
 	})
 }
@@ -117,9 +117,9 @@ func (r *mailReader) unreadableList() string {
 // receiveBatch imports messages, and marks them as read only once the resulting edits are committed. A message that fails is postponed or
 // interrupts the batch. After an interruption, it saves the bookmark for the messages received so far and returns the error.
 func (r *mailReader) receiveBatch(ctx context.Context, inbox remote.Inbox, mails []remote.MessageKey) (err error) {
-	records := r.desk.CommittedRecords()
+	records := r.Desk.CommittedRecords()
 	// The job is restarted only a moment after its mailbox changes, and mail that arrives in between must already go to the new team.
-	mailbox := cmp.Or(records.Get(r.connection.ID), r.connection)
+	mailbox := cmp.Or(records.Get(r.Connection.ID), r.Connection)
 	incoming, err := r.incomingFor(records, mailbox)
 	if err != nil {
 		return err
@@ -146,14 +146,14 @@ func (r *mailReader) receiveBatch(ctx context.Context, inbox remote.Inbox, mails
 		return nil
 	}
 	return cmp.Or(
-		r.updateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.EncodePosition(r.bookmark)}), interrupted,
+		r.UpdateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.EncodePosition(r.bookmark)}), interrupted,
 	)
 }
 
 // fetchAndReceive downloads one message and stores it, and returns the resulting edits. A message that only remains to be marked as
 // read is skipped, and one that fails again is noted as unreadable.
 func (r *mailReader) fetchAndReceive(
-	ctx context.Context, inbox remote.Inbox, incoming integrationservice.IncomingMail, key remote.MessageKey,
+	ctx context.Context, inbox remote.Inbox, incoming inbound.IncomingMail, key remote.MessageKey,
 ) ([]record.EditID, error) {
 	if r.unmarked[key] {
 		return nil, nil

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"bytes"
@@ -10,14 +10,15 @@ import (
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/format/mail"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/mail/inbound"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/migration"
 )
 
 // incomingFor returns what all mail of a mailbox has in common.
-func (c *Connector) incomingFor(records *desk.RecordCache, mailbox *record.State) (integrationservice.IncomingMail, error) {
+func (c *Mailer) incomingFor(records *desk.RecordCache, mailbox *record.State) (inbound.IncomingMail, error) {
 	book, err := c.AddressBook()
-	return integrationservice.IncomingMail{
+	return inbound.IncomingMail{
 		Mailbox: mailbox, Site: c.SiteFor(records, mailbox), Own: ownAddresses(records), Numbered: c.Services.RecordByNumber, Book: book,
 		Configuration: c.Services.Config.Published().Configuration(),
 	}, err
@@ -25,43 +26,43 @@ func (c *Connector) incomingFor(records *desk.RecordCache, mailbox *record.State
 
 // receiveMail stores a raw mail with its attachments and writes the edits that follow from it. For a mail that was received before, it
 // returns the edits that are still pending. It adds the parsed mail and its files to a.
-func (j *job) receiveMail(ctx context.Context, a *integrationservice.IncomingMail, raw []byte) (written []record.EditID, err error) {
+func (c *Mailer) receiveMail(ctx context.Context, a *inbound.IncomingMail, raw []byte) (written []record.EditID, err error) {
 	a.Mail = mail.Read(raw)
-	a.Imported = func(number string) *record.State { return j.importedTicket(ctx, number) }
+	a.Imported = func(number string) *record.State { return c.importedTicket(ctx, number) }
 	// Each mailbox has a job of its own, and what a mail becomes depends on the copies that the others have stored.
-	j.receiving.Lock()
-	defer j.receiving.Unlock()
-	if err := a.ReplaceReusedID(j.desk, j.readFile); err != nil {
+	c.receiving.Lock()
+	defer c.receiving.Unlock()
+	if err := a.ReplaceReusedID(c.Desk, c.readFile); err != nil {
 		return nil, err
 	}
-	known, err := integrationservice.ReceivedMail(j.desk, a)
+	known, err := inbound.ReceivedMail(c.Desk, a)
 	if err != nil || len(raw) == 0 {
 		return nil, err
 	}
-	heldID := integrationservice.HeldMailID(a.Mailbox.ID, raw)
+	heldID := inbound.HeldMailID(a.Mailbox.ID, raw)
 	if a.Held != nil {
 		a.Reaction = false // whoever releases a bounce or an automatic reply wants to work on it
 	} else if known == nil {
-		if known, err = j.Store.View(heldID); err != nil {
+		if known, err = c.Store.View(heldID); err != nil {
 			return nil, err
 		}
 	}
 	if known != nil {
-		for _, edit := range j.Store.PendingOf(known.ID) {
+		for _, edit := range c.Store.PendingOf(known.ID) {
 			written = append(written, edit.ID)
 		}
 		return written, nil
 	}
-	if a.Original, err = j.StoreFile(ctx, "original.eml", "message/rfc822", bytes.NewReader(raw)); err != nil {
+	if a.Original, err = c.StoreFile(ctx, "original.eml", "message/rfc822", bytes.NewReader(raw)); err != nil {
 		return nil, err
 	}
-	if held, err := integrationservice.HoldSpam(j.desk, a, heldID); err != nil {
+	if held, err := inbound.HoldSpam(c.Desk, a, heldID); err != nil {
 		return nil, err
 	} else if len(held) > 0 {
-		return j.append(ctx, held)
+		return c.Append(ctx, held)
 	}
 	a.Store = func(file mail.File) (attachment.File, error) {
-		return j.StoreFile(ctx, file.Name, file.Media, bytes.NewReader(file.Content))
+		return c.StoreFile(ctx, file.Name, file.Media, bytes.NewReader(file.Content))
 	}
 	for _, file := range a.Files {
 		stored, err := a.Store(file)
@@ -71,20 +72,20 @@ func (j *job) receiveMail(ctx context.Context, a *integrationservice.IncomingMai
 		a.Stored = append(a.Stored, stored)
 	}
 	if len(a.References) > 0 || mail.NumberIn(a.Subject) != "" {
-		j.CatchUp(ctx) // the previous mail may have opened a follow-up, which is found through the lists
+		c.CatchUp(ctx) // the previous mail may have opened a follow-up, which is found through the lists
 	}
-	drafts, err := integrationservice.ReceiveMail(j.desk, a)
+	drafts, err := inbound.ReceiveMail(c.Desk, a)
 	if err != nil {
 		return nil, err
 	}
-	return j.append(ctx, drafts)
+	return c.Append(ctx, drafts)
 }
 
 // importedTicket returns the ticket that came by API with an old number, or nil if there is none or more than one.
-func (j *job) importedTicket(ctx context.Context, number string) (found *record.State) {
-	hits, _ := j.Services.Search.Search(ctx, search.Request{Text: number, Limit: 10}) // without the index, the mail opens a ticket
+func (c *Mailer) importedTicket(ctx context.Context, number string) (found *record.State) {
+	hits, _ := c.Services.Search.Search(ctx, search.Request{Text: number, Limit: 10}) // without the index, the mail opens a ticket
 	for _, hit := range hits {
-		state := j.desk.Records().Get(hit.ID)
+		state := c.Desk.Records().Get(hit.ID)
 		if state == nil || sitemove.MovedTo(state) != "" {
 			continue
 		}
@@ -100,7 +101,7 @@ func (j *job) importedTicket(ctx context.Context, number string) (found *record.
 
 // ownAddresses returns the addresses of all configured mailboxes, in lower case.
 func ownAddresses(records *desk.RecordCache) (own []string) {
-	for _, mailbox := range integrationservice.MailboxAddresses(records) {
+	for _, mailbox := range mailservice.MailboxAddresses(records) {
 		own = append(own, mailbox.Email)
 	}
 	return own

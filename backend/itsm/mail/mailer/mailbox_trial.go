@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"cmp"
@@ -16,27 +16,29 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
+	"holdfast/backend/scheduler"
 )
 
 // mailboxTestTimeout limits each direction of a test.
 const mailboxTestTimeout = 2 * time.Minute
 
 // testMailboxes runs the tests that administrators have requested, also for paused mailboxes. A new leader repeats an unfinished one.
-func (c *Connector) testMailboxes(ctx context.Context) error {
-	records := c.desk.CommittedRecords()
+func (c *Mailer) testMailboxes(ctx context.Context, _ *scheduler.Poller) error {
+	records := c.Desk.CommittedRecords()
 	var running sync.WaitGroup
 	mailboxes := records.Find(connection.KindMailbox, nil)
 	failures := make([]error, len(mailboxes))
 	for i, mailbox := range mailboxes {
-		id := connection.ProgressID(mailbox.ID, connection.TestResultJob)
-		requested := records.Get(connection.ProgressID(mailbox.ID, connection.TestRequestJob))
-		request := connection.DecodePosition[connection.TestRequest](requested)
-		result := connection.DecodePosition[connection.TestResult](records.Get(id))
+		id := connection.ProgressID(mailbox.ID, mailmodel.TestResultJob)
+		requested := records.Get(connection.ProgressID(mailbox.ID, mailmodel.TestRequestJob))
+		request := connection.DecodePosition[mailmodel.TestRequest](requested)
+		result := connection.DecodePosition[mailmodel.TestResult](records.Get(id))
 		if request.ID == "" || result.Request == request.ID && result.Finished {
 			continue
 		}
-		test := &mailboxTest{job: &job{Connector: c, id: id, connection: mailbox}, request: request}
+		test := &mailboxTest{job: &job{c, c.NewWorker(mailbox, mailmodel.TestResultJob)}, request: request}
 		running.Go(func() { failures[i] = test.run(ctx) })
 	}
 	running.Wait()
@@ -46,15 +48,15 @@ func (c *Connector) testMailboxes(ctx context.Context) error {
 // mailboxTest is one run of a mailbox's test. Its job saves the result.
 type mailboxTest struct {
 	*job
-	request connection.TestRequest
+	request mailmodel.TestRequest
 }
 
 // run tests each direction, and saves the result so far before and after it.
 func (t *mailboxTest) run(ctx context.Context) error {
-	records := t.desk.CommittedRecords()
+	records := t.Desk.CommittedRecords()
 	// The settings are read after the request, so that they include what was saved together with it.
-	t.connection = cmp.Or(records.Get(t.connection.ID), t.connection)
-	result := connection.TestResult{Request: t.request.ID, Steps: map[string][]connection.TestStep{}}
+	t.Connection = cmp.Or(records.Get(t.Connection.ID), t.Connection)
+	result := mailmodel.TestResult{Request: t.request.ID, Steps: map[string][]mailmodel.TestStep{}}
 	if device := records.Get(identity.DeviceRecord(t.Services.Device)); device != nil {
 		result.Node = device.Text(trait.FieldTitle)
 	}
@@ -62,9 +64,9 @@ func (t *mailboxTest) run(ctx context.Context) error {
 		if ctx.Err() != nil { // the steps have failed because this node stops leading
 			return ctx.Err()
 		}
-		return t.updateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.EncodePosition(result)})
+		return t.UpdateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.EncodePosition(result)})
 	}
-	for _, direction := range connection.Jobs(t.connection) {
+	for _, direction := range connection.Jobs(t.Connection) {
 		if err := save(); err != nil {
 			return err
 		}
@@ -75,25 +77,25 @@ func (t *mailboxTest) run(ctx context.Context) error {
 }
 
 // testDirection returns the outcome of every inbound or outbound step.
-func (t *mailboxTest) testDirection(ctx context.Context, direction string) (steps []connection.TestStep) {
+func (t *mailboxTest) testDirection(ctx context.Context, direction string) (steps []mailmodel.TestStep) {
 	ctx, cancel := context.WithTimeout(ctx, mailboxTestTimeout)
 	defer cancel()
-	names := connection.TestStepNames(direction)
+	names := mailmodel.TestStepNames(direction)
 	skipUntil := func(end int) {
 		for _, name := range names[len(steps):end] {
-			steps = append(steps, connection.TestStep{Name: name, Status: connection.StepSkipped})
+			steps = append(steps, mailmodel.TestStep{Name: name, Status: mailmodel.StepSkipped})
 		}
 	}
 	accountOf := t.account
 	if direction == connection.Outbound {
 		accountOf = t.sendingAccount
 	}
-	switch account, err := accountOf(t.connection); {
+	switch account, err := accountOf(t.Connection); {
 	case fault.Is(err, fault.Invalid): // the trusted certificate or an address
-		skipUntil(slices.Index(names, connection.StepTLS))
+		skipUntil(slices.Index(names, mailmodel.StepTLS))
 		steps = t.withFailure(steps, names, err)
 	case err != nil: // the secret
-		skipUntil(slices.Index(names, connection.StepSignIn))
+		skipUntil(slices.Index(names, mailmodel.StepSignIn))
 		steps = t.withFailure(steps, names, err)
 	case direction == connection.Inbound:
 		steps, err = account.TestInbox(ctx)
@@ -107,13 +109,13 @@ func (t *mailboxTest) testDirection(ctx context.Context, direction string) (step
 }
 
 // withFailure appends the next of the named steps as failed, unless err is nil.
-func (t *mailboxTest) withFailure(steps []connection.TestStep, names []string, err error) []connection.TestStep {
+func (t *mailboxTest) withFailure(steps []mailmodel.TestStep, names []string, err error) []mailmodel.TestStep {
 	if err == nil {
 		return steps
 	}
-	failed := connection.NewTestStep(names[len(steps)], connection.StepFailed, fault.MessageOf(err))
+	failed := mailmodel.NewTestStep(names[len(steps)], mailmodel.StepFailed, fault.MessageOf(err))
 	if cause := rootCause(err); cause != err {
-		failed.Response = t.sanitiseResponse(cause).AsText()
+		failed.Response = t.SanitiseResponse(cause).AsText()
 	}
 	return append(steps, failed)
 }
@@ -124,10 +126,10 @@ func (t *mailboxTest) message() *mail.Outgoing {
 		return nil
 	}
 	locale := i18n.For(t.request.Language)
-	from := mail.Address{Name: t.connection.Text(trait.FieldTitle), Email: t.connection.Text(identity.FieldEmail)}
+	from := mail.Address{Name: t.Connection.Text(trait.FieldTitle), Email: t.Connection.Text(identity.FieldEmail)}
 	return &mail.Outgoing{
 		ID: mail.MessageID("test", uuid.New(), from.Email), From: from, To: []mail.Address{{Email: t.request.To}},
-		Date: t.Services.Now(), Submitted: "auto-generated",
+		Date: t.Now(), Submitted: "auto-generated",
 		Subject: locale.Text(i18n.T("connector.testMailSubject", "Test email from Holdfast")),
 		Text: locale.Text(i18n.T(
 			"connector.testMailText", "This email confirms that Holdfast can send from {{.address}}. You can delete it.", "address", from.Email,

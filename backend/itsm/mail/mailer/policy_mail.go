@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"slices"
@@ -13,11 +13,13 @@ import (
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/maillayout"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/mailcontent"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/mail/mailcontent"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/notification"
 )
 
@@ -25,7 +27,7 @@ import (
 // portal, in which they could.
 func policyNotices(records *desk.RecordCache, policy *record.State) (notices []notification.Notice) {
 	version := governance.CurrentPolicyVersion(policy)
-	if version.ID == (record.ID{}) || policy.Archived || ActivePortal(records) == nil {
+	if version.ID == (record.ID{}) || policy.Archived || accessservice.ActivePortal(records) == nil {
 		return nil
 	}
 	for _, person := range governanceservice.PendingReaders(records, policy) {
@@ -40,7 +42,7 @@ func policyNotices(records *desk.RecordCache, policy *record.State) (notices []n
 
 // addPolicyDeliveries queues an email to the people whom an edit of a record obliges to acknowledge a policy: it publishes a version, adds
 // required readers, or makes them members of a team. Everybody gets at most one for each version.
-func (b *deliveryBatch) addPolicyDeliveries(state *record.State, edit record.EditID, connections []*record.State) {
+func (b deliveryBatch) addPolicyDeliveries(state *record.State, edit record.EditID, mailboxes []*record.State) {
 	var policies []*record.State
 	var people []record.ID // nil means all required readers
 	switch state.Kind {
@@ -48,7 +50,7 @@ func (b *deliveryBatch) addPolicyDeliveries(state *record.State, edit record.Edi
 		if governance.CurrentPolicyVersion(state).Edit != edit {
 			people = addedBy(state, governance.FieldReaders, edit)
 			for _, team := range addedBy(state, governance.FieldTeams, edit) {
-				people = append(people, b.records.MembersOf(team)...)
+				people = append(people, b.Records.MembersOf(team)...)
 			}
 			if len(people) == 0 {
 				return
@@ -57,18 +59,18 @@ func (b *deliveryBatch) addPolicyDeliveries(state *record.State, edit record.Edi
 		policies = []*record.State{state}
 	case identity.Team:
 		if people = addedBy(state, identity.FieldMembers, edit); len(people) > 0 {
-			policies = b.records.Find(governance.KindPolicy, nil)
+			policies = b.Records.Find(governance.KindPolicy, nil)
 		}
 	case identity.Person:
 		if people = []record.ID{state.ID}; state.Origin(identity.FieldTeam).Edit == edit {
-			policies = governanceservice.PoliciesFor(b.records, state.ID)
+			policies = governanceservice.PoliciesFor(b.Records, state.ID)
 		}
 	}
 	for _, policy := range policies {
-		for _, notice := range policyNotices(b.records, policy) {
-			if (people == nil || slices.Contains(people, notice.Person)) && integrationservice.ShouldMail(b.records, &notice, policy) {
-				id := integrationservice.MailDeliveryID(&notice)
-				b.addDelivery(b.mailboxFor(policy, connections), policy, id, notice.Person, notice.Key())
+		for _, notice := range policyNotices(b.Records, policy) {
+			if (people == nil || slices.Contains(people, notice.Person)) && mailservice.ShouldMail(b.Records, &notice, policy) {
+				id := connectionservice.MailDeliveryID(&notice)
+				b.Add(b.mailboxFor(policy, mailboxes), policy, id, notice.Person, notice.Key())
 			}
 		}
 	}
@@ -96,14 +98,14 @@ func (s *mailSender) composePolicy(records *desk.RecordCache, notice *pendingNot
 			"title", markdown.Escape(title),
 		))}},
 	}
-	if portal := ActivePortal(records); portal != nil && connection.PortalAddress(portal) != "" {
+	if portal := accessservice.ActivePortal(records); portal != nil && access.PortalAddress(portal) != "" {
 		content.Links = []maillayout.Link{{
 			Label:   locale.Text(i18n.T("portal.policyMailLink", "Read policy")),
-			Address: connection.PortalAddress(portal) + "policies/" + notice.about.ID.String(),
+			Address: access.PortalAddress(portal) + "policies/" + notice.about.ID.String(),
 		}}
 	}
 	subject := locale.Text(i18n.T("portal.policyMailSubject", "Please read and acknowledge: {{.title}}", "title", title))
-	message := s.newMail(records, s.connection, subject, content)
+	message := s.newMail(records, s.Connection, subject, content)
 	message.To = []mail.Address{{Name: notice.to.Text(identity.FieldTitle), Email: identity.Address(notice.to)}}
 	// The id does not lead back to the policy, so a reply becomes a ticket.
 	message.ID = mail.MessageID("", uuid.NewSHA1(notice.delivery.ID, nil), message.From.Email)

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"bytes"
@@ -16,9 +16,13 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/connection/connector"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/continuity/outage"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/mail/inbound"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/notification"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/reporting"
@@ -26,7 +30,7 @@ import (
 )
 
 const (
-	batchDelay = integrationservice.MailDelay
+	batchDelay = mailservice.MailDelay
 	// agentMailInterval is the minimum time between two mails to an agent about one record.
 	agentMailInterval = 5 * time.Minute
 	// digestRecordsMin is the number of records from which an agent gets one digest instead of separate mails.
@@ -46,7 +50,7 @@ type mailSender struct {
 
 func newMailSender(j *job) *mailSender {
 	return &mailSender{
-		job: j, started: j.Services.Now(), lastMail: map[[2]record.ID]time.Time{}, autoReplies: map[record.ID][]time.Time{},
+		job: j, started: j.Now(), lastMail: map[[2]record.ID]time.Time{}, autoReplies: map[record.ID][]time.Time{},
 	}
 }
 
@@ -70,13 +74,13 @@ func (e envelope) deliveries() (all []*record.State) {
 
 // run sends the mailbox's due deliveries every poll interval and drops obsolete ones, until an error occurs or ctx ends.
 func (s *mailSender) run(ctx context.Context) error {
-	account, err := s.sendingAccount(s.connection)
+	account, err := s.sendingAccount(s.Connection)
 	if err != nil {
 		return err
 	}
 	for ctx.Err() == nil {
-		records := s.desk.CommittedRecords()
-		deliveries, err := s.withoutRestricted(ctx, records, s.dueDeliveries(records))
+		records := s.Desk.CommittedRecords()
+		deliveries, err := s.withoutRestricted(ctx, records, s.DueDeliveries(records))
 		if err != nil {
 			return err
 		}
@@ -88,7 +92,7 @@ func (s *mailSender) run(ctx context.Context) error {
 			return err
 		}
 		pending, sent := s.withoutFallbackMail(pending)
-		if err := s.recordAttempt(ctx, sent, connection.Sent, connection.SentByFallback.String(), time.Time{}); err != nil {
+		if err := s.RecordAttempt(ctx, sent, connection.Sent, connection.SentByFallback.String(), time.Time{}); err != nil {
 			return err
 		}
 		if pending, err = s.withFilesPresent(ctx, records, pending); err != nil {
@@ -108,7 +112,7 @@ func (s *mailSender) run(ctx context.Context) error {
 			return err
 		}
 		// the first round always connects, so that a wrong setting shows before any mail is waiting
-		if len(envelopes)+len(addressed) > 0 || !s.succeeded {
+		if len(envelopes)+len(addressed) > 0 || !s.Succeeded {
 			if err := s.sendAll(ctx, account, records, envelopes, addressed); err != nil {
 				return err
 			}
@@ -123,7 +127,7 @@ func (s *mailSender) withoutRestricted(ctx context.Context, records *desk.Record
 	if len(due) == 0 {
 		return nil, nil
 	}
-	authority := integrationservice.AuthorityOf(records, s.connection)
+	authority := accessservice.AuthorityOf(records, s.Connection)
 	reason := map[string]record.Value{connection.FieldLastResponse: record.Text(connection.RestrictedMailHeld.String())}
 	var allowed []*record.State
 	var held []desk.Creation
@@ -134,31 +138,31 @@ func (s *mailSender) withoutRestricted(ctx context.Context, records *desk.Record
 			held = append(held, desk.Creation{ID: delivery.ID, Fields: reason})
 		}
 	}
-	return allowed, s.upsert(ctx, held...)
+	return allowed, s.Upsert(ctx, held...)
 }
 
 // dropDeliveries marks deliveries as dropped. A reply that was waiting for a ticket's former requester is queued for the current one.
 func (s *mailSender) dropDeliveries(ctx context.Context, records *desk.RecordCache, dropped []*record.State) error {
-	batch := &deliveryBatch{Connector: s.Connector, records: records, drafted: map[record.ID]bool{}}
+	batch := connector.NewBatch(records, s.Site())
 	for _, delivery := range dropped {
 		about, topic := records.Get(delivery.Ref(connection.FieldAbout)), delivery.Text(connection.FieldTopic)
 		if notification.OccasionOfKey(topic) != notification.Answer {
 			continue
 		}
-		for _, notice := range peopleservice.CurrentNotices(records, about, s.Services.Now()) {
+		for _, notice := range peopleservice.CurrentNotices(records, about, s.Now()) {
 			if notice.Occasion == notification.Answer && strings.HasSuffix(topic, notice.Item.String()) &&
-				integrationservice.ShouldMail(records, &notice, about) {
-				batch.addDelivery(s.connection, about, integrationservice.MailDeliveryID(&notice), notice.Person, notice.Key())
+				mailservice.ShouldMail(records, &notice, about) {
+				batch.Add(s.Connection, about, connectionservice.MailDeliveryID(&notice), notice.Person, notice.Key())
 			}
 		}
 	}
-	if err := cmp.Or(records.Err(), batch.err); err != nil {
+	if err := batch.Err(); err != nil {
 		return err
 	}
-	if err := s.commit(ctx, batch.drafts...); err != nil {
+	if err := s.Commit(ctx, batch.Drafts()...); err != nil {
 		return err
 	}
-	return s.recordAttempt(ctx, dropped, connection.Dropped, nil, time.Time{})
+	return s.RecordAttempt(ctx, dropped, connection.Dropped, nil, time.Time{})
 }
 
 // inWrittenOrder returns what may be sent in this round, so that a ticket's people get its messages in the order in which they were
@@ -190,14 +194,14 @@ func (s *mailSender) resolveDeliveries(records *desk.RecordCache, due []*record.
 		if about.Kind == outage.Kind {
 			notices[about] = s.statusNotices(records, about, to)
 		} else if notices[about] == nil {
-			notices[about] = append(peopleservice.CurrentNotices(records, about, s.Services.Now()), policyNotices(records, about)...)
+			notices[about] = append(peopleservice.CurrentNotices(records, about, s.Now()), policyNotices(records, about)...)
 		}
 		at := slices.IndexFunc(notices[about], func(n notification.Notice) bool {
 			return n.Person == to.ID && n.Key() == delivery.Text(connection.FieldTopic)
 		})
 		if address := strings.ToLower(identity.Address(to)); at < 0 || address == "" || slices.Contains(own, address) {
 			obsolete = append(obsolete, delivery)
-		} else if !notification.PreferencesOf(to).IsHeldBack(notices[about][at].Occasion, s.Services.Now()) {
+		} else if !notification.PreferencesOf(to).IsHeldBack(notices[about][at].Occasion, s.Now()) {
 			pending = append(pending, pendingNotice{notices[about][at], delivery, about, to, s.filesFor(records, &notices[about][at], to)})
 		}
 	}
@@ -208,7 +212,7 @@ func (s *mailSender) resolveDeliveries(records *desk.RecordCache, due []*record.
 // at once, and the others after batchDelay. An agent gets routine mail about a record at most once per agentMailInterval, and as one digest
 // if at least digestRecordsMin unrestricted records are due. It also drops the expired entries of s.lastMail.
 func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
-	now := s.Services.Now()
+	now := s.Now()
 	maps.DeleteFunc(s.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })
 	envelopes, routine := map[[2]record.ID]envelope{}, map[record.ID][]envelope{}
 	for _, notice := range pending {
@@ -226,7 +230,7 @@ func (s *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
 			due = append(due, e)
 		case now.Sub(e[0].At.Time()).Abs() < batchDelay:
 		case slices.ContainsFunc(e, func(notice pendingNotice) bool { return notification.IsForRequester(notice.Occasion) }),
-			!s.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport, e[0].Occasion == notification.Status:
+			!s.Desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport, e[0].Occasion == notification.Status:
 			due = append(due, e)
 		case !s.lastMail[key].IsZero():
 		case e[0].about.RestrictedTo() != record.ID{}: // a reply to a digest, or its bounce, would quote it in an unrestricted record
@@ -253,14 +257,14 @@ func (s *mailSender) explainHeldBack(ctx context.Context, pending []pendingNotic
 	}
 	var updates []desk.Creation
 	for _, notice := range pending {
-		waits := !isDue[notice.delivery] && s.Services.Now().Sub(notice.At.Time()) >= batchDelay && notice.Occasion != notification.Status
+		waits := !isDue[notice.delivery] && s.Now().Sub(notice.At.Time()) >= batchDelay && notice.Occasion != notification.Status
 		if waits && !s.lastMail[[2]record.ID{notice.to.ID, notice.about.ID}].IsZero() &&
 			notice.delivery.Text(connection.FieldLastResponse) == "" {
 			reason := map[string]record.Value{connection.FieldLastResponse: record.Text(connection.HeldBack.String())}
 			updates = append(updates, desk.Creation{ID: notice.delivery.ID, Fields: reason})
 		}
 	}
-	return s.upsert(ctx, updates...)
+	return s.Upsert(ctx, updates...)
 }
 
 // compareByTime orders notices oldest first, and then by delivery id.
@@ -292,20 +296,20 @@ func (s *mailSender) sendAll(
 			return err
 		}
 	}
-	return s.reportSuccess(ctx, nil)
+	return s.ReportSuccess(ctx, nil)
 }
 
 // sendEnvelope sends a group of notices as one mail and records the result on their delivery records. An automatic reply is dropped if
 // its recipient has already been sent autoRepliesMax of them within autoReplyWindow.
 func (s *mailSender) sendEnvelope(ctx context.Context, sender remote.Sender, records *desk.RecordCache, e envelope) error {
-	now, to := s.Services.Now(), e[0].to.ID
+	now, to := s.Now(), e[0].to.ID
 	s.autoReplies[to] = slices.DeleteFunc(s.autoReplies[to], func(at time.Time) bool { return now.Sub(at) >= autoReplyWindow })
 	message, err := s.compose(records, e)
 	if message.Submitted == mail.AutoReplied && len(s.autoReplies[to]) >= autoRepliesMax {
-		return s.recordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
+		return s.RecordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
 	}
 	if err == nil {
-		sender.SetLocale(s.desk.LocaleFor(s.connection))
+		sender.SetLocale(s.Desk.LocaleFor(s.Connection))
 		err = sender.Send(message)
 	}
 	if rejection, is := errors.AsType[*remote.Rejection](err); is {
@@ -320,21 +324,21 @@ func (s *mailSender) sendEnvelope(ctx context.Context, sender remote.Sender, rec
 	for _, notice := range e {
 		s.lastMail[[2]record.ID{to, notice.about.ID}] = now
 	}
-	return s.recordAttempt(ctx, e.deliveries(), connection.Sent, nil, time.Time{})
+	return s.RecordAttempt(ctx, e.deliveries(), connection.Sent, nil, time.Time{})
 }
 
 // handleRejection schedules a retry. If the mail has failed permanently, it marks a bad address as bounced and, for mail to a
 // requester, adds a note for the assignee.
 func (s *mailSender) handleRejection(ctx context.Context, records *desk.RecordCache, e envelope, rejection *remote.Rejection) error {
-	if failed, err := s.scheduleRetry(ctx, e.deliveries(), rejection); err != nil || !failed {
+	if failed, err := s.ScheduleRetry(ctx, e.deliveries(), rejection); err != nil || !failed {
 		return err
 	}
 	first := e[0]
 	bounce := mail.Bounce{
-		Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: s.sanitiseResponse(rejection).AsText(),
+		Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: s.SanitiseResponse(rejection).AsText(),
 	}
 	if bounce.IsBadAddress() {
-		if err := s.upsert(ctx, desk.Creation{
+		if err := s.Upsert(ctx, desk.Creation{
 			ID: first.to.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(bounce.Email)},
 		}); err != nil {
 			return err
@@ -343,10 +347,10 @@ func (s *mailSender) handleRejection(ctx context.Context, records *desk.RecordCa
 	if !notification.IsForRequester(first.Occasion) { // a warning that cannot be mailed would cause another warning
 		return nil
 	}
-	return s.commit(
+	return s.Commit(
 		ctx,
-		integrationservice.AssigneeNote(
-			records.Get(first.Source), first.delivery.ID, integrationservice.BounceNote(s.desk.LocaleFor(s.connection), bounce),
+		inbound.AssigneeNote(
+			records.Get(first.Source), first.delivery.ID, inbound.BounceNote(s.Desk.LocaleFor(s.Connection), bounce),
 		),
 	)
 }

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"cmp"
@@ -12,8 +12,10 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/inbound"
+	"holdfast/backend/itsm/mail/mailmodel"
+	"holdfast/backend/scheduler"
 )
 
 const (
@@ -23,93 +25,93 @@ const (
 )
 
 // releaseSpam receives the held mail that people have released, oldest first. One that fails does not hold up the others.
-func (c *Connector) releaseSpam(ctx context.Context) (err error) {
-	records := c.desk.CommittedRecords()
-	for _, held := range integrationservice.MailWithOutcome(records, connection.Released) {
-		err = errors.Join(err, (&job{Connector: c}).release(ctx, records, held))
+func (c *Mailer) releaseSpam(ctx context.Context, _ *scheduler.Poller) (err error) {
+	records := c.Desk.CommittedRecords()
+	for _, held := range inbound.MailWithOutcome(records, mailmodel.Released) {
+		err = errors.Join(err, c.release(ctx, records, held))
 	}
 	return errors.Join(err, records.Err())
 }
 
 // release receives a held mail as if it had just arrived, and archives its record. After an interruption it can be repeated, because
 // the mail is then a known one.
-func (j *job) release(ctx context.Context, records *desk.RecordCache, held *record.State) error {
+func (c *Mailer) release(ctx context.Context, records *desk.RecordCache, held *record.State) error {
 	originals, mailbox := attachment.Of(held), records.Get(held.Ref(connection.FieldConnection))
 	// Only what a mailbox has stored is received. Otherwise a person could make up a mail from any sender.
 	if len(originals) == 0 || mailbox == nil || originals[0].Origin.Author != (record.ID{}) {
-		return j.commit(ctx, withOutcome(held, connection.HeldAsSpam))
+		return c.Commit(ctx, withOutcome(held, mailmodel.HeldAsSpam))
 	}
-	raw, err := j.readFile(originals[0])
+	raw, err := c.readFile(originals[0])
 	if err != nil {
 		return err
 	}
-	incoming, err := j.incomingFor(records, mailbox)
+	incoming, err := c.incomingFor(records, mailbox)
 	if err != nil {
 		return err
 	}
 	incoming.Held = held
-	written, err := j.receiveMail(ctx, &incoming, raw)
-	if err = cmp.Or(err, j.Await(ctx, written)); err != nil {
+	written, err := c.receiveMail(ctx, &incoming, raw)
+	if err = cmp.Or(err, c.Await(ctx, written)); err != nil {
 		return err
 	}
-	received, err := integrationservice.ReceivedMail(j.desk, &incoming)
+	received, err := inbound.ReceivedMail(c.Desk, &incoming)
 	if err != nil {
 		return err
 	}
 	if received == nil { // its edit was parked, which the conflicts show
-		return j.commit(ctx, withOutcome(held, connection.HeldAsSpam))
+		return c.Commit(ctx, withOutcome(held, mailmodel.HeldAsSpam))
 	}
 	// The held copy follows the ticket's restriction from now on, and a block passes to the record that stays listed.
 	drafts := []record.Draft{archiving(held, held.SetMutation(connection.FieldAbout, received.Shown(connection.FieldAbout)))}
-	if address := integrationservice.BlockedAddress(held); address != "" {
-		block := received.SetMutation(connection.FieldBlockedSender, record.Text(address))
-		block.By = held.Origin(connection.FieldBlockedSender).Author
+	if address := inbound.BlockedAddress(held); address != "" {
+		block := received.SetMutation(mailmodel.FieldBlockedSender, record.Text(address))
+		block.By = held.Origin(mailmodel.FieldBlockedSender).Author
 		drafts = append(drafts, desk.SystemDraft(received.Space, desk.ActionMail, []record.Mutation{block}))
 	}
-	return j.commit(ctx, drafts...)
+	return c.Commit(ctx, drafts...)
 }
 
 // spamExpiry erases the mail that has been held for spamLifetime. Honest mail fails the sender check too, so that waits until somebody
 // releases it or blocks its sender.
 type spamExpiry struct {
-	*Connector
+	*Mailer
 	doneUntil time.Time
 }
 
 // run commits the expiry before it erases anything, so that a release either comes first and is whole, or is refused.
-func (e *spamExpiry) run(ctx context.Context) error {
-	until := e.Services.Now().Truncate(spamExpiryInterval).Add(-spamLifetime)
+func (e *spamExpiry) run(ctx context.Context, _ *scheduler.Poller) error {
+	until := e.Now().Truncate(spamExpiryInterval).Add(-spamLifetime)
 	if until.Equal(e.doneUntil) {
 		return nil
 	}
 	var drafts []record.Draft
-	records := e.desk.CommittedRecords()
-	for _, held := range integrationservice.MailWithOutcome(records, connection.HeldAsSpam, connection.HeldAsBlocked) {
-		if held.Created.When().Time().Before(until) && !integrationservice.AwaitsDecision(records, held) {
-			drafts = append(drafts, withOutcome(held, connection.Expired))
+	records := e.Desk.CommittedRecords()
+	for _, held := range inbound.MailWithOutcome(records, mailmodel.HeldAsSpam, mailmodel.HeldAsBlocked) {
+		if held.Created.When().Time().Before(until) && !inbound.AwaitsDecision(records, held) {
+			drafts = append(drafts, withOutcome(held, mailmodel.Expired))
 		}
 	}
-	if err := cmp.Or(records.Err(), e.commit(ctx, drafts...)); err != nil {
+	if err := cmp.Or(records.Err(), e.Commit(ctx, drafts...)); err != nil {
 		return err
 	}
-	records, drafts = e.desk.CommittedRecords(), nil
-	expired := integrationservice.MailWithOutcome(records, connection.Expired)
+	records, drafts = e.Desk.CommittedRecords(), nil
+	expired := inbound.MailWithOutcome(records, mailmodel.Expired)
 	for _, held := range expired {
 		// An outcome that a person or an import has written must not erase a mail.
-		if held.Origin(connection.FieldOutcome).Author == (record.ID{}) {
+		if held.Origin(mailmodel.FieldOutcome).Author == (record.ID{}) {
 			drafts = append(drafts, erasuresOf(held, e.isReceivedElsewhere(records, held))...)
 		}
 	}
-	if err := cmp.Or(records.Err(), e.commit(ctx, drafts...)); err != nil {
+	if err := cmp.Or(records.Err(), e.Commit(ctx, drafts...)); err != nil {
 		return err
 	}
-	records, drafts = e.desk.CommittedRecords(), nil
+	records, drafts = e.Desk.CommittedRecords(), nil
 	for _, held := range expired {
-		if held = records.Get(held.ID); held != nil && len(attachment.Of(held)) == 0 && integrationservice.BlockedAddress(held) == "" {
+		if held = records.Get(held.ID); held != nil && len(attachment.Of(held)) == 0 && inbound.BlockedAddress(held) == "" {
 			drafts = append(drafts, archiving(held))
 		}
 	}
-	err := cmp.Or(records.Err(), e.commit(ctx, drafts...))
+	err := cmp.Or(records.Err(), e.Commit(ctx, drafts...))
 	if err == nil {
 		e.doneUntil = until
 	}
@@ -119,8 +121,8 @@ func (e *spamExpiry) run(ctx context.Context) error {
 // isReceivedElsewhere reports whether another mailbox or a mail file may have the same original, which must then stay on disk.
 func (e *spamExpiry) isReceivedElsewhere(records *desk.RecordCache, held *record.State) bool {
 	return slices.ContainsFunc(attachment.Of(held), func(original attachment.File) bool {
-		raw, err := (&job{Connector: e.Connector}).readFile(original)
-		return err == nil && integrationservice.HasOtherCopy(records, raw)
+		raw, err := e.readFile(original)
+		return err == nil && inbound.HasOtherCopy(records, raw)
 	})
 }
 
@@ -131,13 +133,13 @@ func erasuresOf(held *record.State, sharesOriginal bool) (drafts []record.Draft)
 		m.Record = held.ID
 		drafts = append(drafts, desk.SystemDraft(held.Space, record.ActionRedact, []record.Mutation{m}))
 	}
-	for _, field := range []string{trait.FieldTitle, connection.FieldSender} {
+	for _, field := range []string{trait.FieldTitle, mailmodel.FieldSender} {
 		if text := held.Text(field); text != "" && text != record.Removed {
 			erase(record.Mutation{Op: record.OpRedact, Field: field, Value: why})
 		}
 	}
-	if _, wasBlocked := held.Fields[connection.FieldBlockedSender]; wasBlocked && held.Text(connection.FieldBlockedSender) == "" {
-		erase(record.Mutation{Op: record.OpRedactSparing, Field: connection.FieldBlockedSender, Value: why})
+	if _, wasBlocked := held.Fields[mailmodel.FieldBlockedSender]; wasBlocked && held.Text(mailmodel.FieldBlockedSender) == "" {
+		erase(record.Mutation{Op: record.OpRedactSparing, Field: mailmodel.FieldBlockedSender, Value: why})
 	}
 	op, entry := record.OpRedact, record.Named(map[string]record.Value{record.EntryText: why})
 	if sharesOriginal {
@@ -150,7 +152,7 @@ func erasuresOf(held *record.State, sharesOriginal bool) (drafts []record.Draft)
 }
 
 func withOutcome(held *record.State, outcome string) record.Draft {
-	return desk.SystemDraft(held.Space, desk.ActionMail, []record.Mutation{held.SetMutation(connection.FieldOutcome, record.Text(outcome))})
+	return desk.SystemDraft(held.Space, desk.ActionMail, []record.Mutation{held.SetMutation(mailmodel.FieldOutcome, record.Text(outcome))})
 }
 
 // archiving returns the edit that archives a held mail's record after some last mutations.

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"cmp"
@@ -14,10 +14,11 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/maillayout"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/continuity/outage"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/site"
 )
@@ -36,7 +37,7 @@ type publishedOutageKey record.ID
 
 // publishedOutage returns an outage record's committed status updates and its affected services, including dependent ones. The result is
 // cached in records.
-func (c *Connector) publishedOutage(records *desk.RecordCache, state *record.State) publishedOutage {
+func (c *Mailer) publishedOutage(records *desk.RecordCache, state *record.State) publishedOutage {
 	return desk.Memoise(records, publishedOutageKey(state.ID), func() publishedOutage {
 		r := c.Services.NewReadContext()
 		r.Cache = records
@@ -54,21 +55,21 @@ func (p publishedOutage) update(edit record.EditID) (outage.Update, bool) {
 
 // addStatusDeliveries queues an email to each status page subscriber who follows the affected services, if state is an outage and the edit
 // is one of its updates. People who subscribed after the time of the commit get none, even when a new leader reads the log again.
-func (b *deliveryBatch) addStatusDeliveries(state *record.State, edit record.EditID, committed clock.Stamp, connections []*record.State) {
+func (b deliveryBatch) addStatusDeliveries(state *record.State, edit record.EditID, committed clock.Stamp, mailboxes []*record.State) {
 	if state.Kind != outage.Kind {
 		return
 	}
-	published := b.publishedOutage(b.records, state)
+	published := b.publishedOutage(b.Records, state)
 	update, found := published.update(edit)
 	if !found {
 		return
 	}
-	mailbox := b.mailboxFor(state, connections)
-	for _, person := range continuityservice.Subscribers(b.records, published.services) {
+	mailbox := b.mailboxFor(state, mailboxes)
+	for _, person := range continuityservice.Subscribers(b.Records, published.services) {
 		// Within one millisecond, the counters of an edit's stamp and of a commit's say nothing about their order.
-		if !b.records.Get(person).Origin(identity.FieldStatusMail).At.Time().After(committed.Time()) {
+		if !b.Records.Get(person).Origin(identity.FieldStatusMail).At.Time().After(committed.Time()) {
 			notice := continuityservice.StatusNotice(state.ID, update, person)
-			b.addDelivery(mailbox, state, integrationservice.MailDeliveryID(&notice), person, notice.Key())
+			b.Add(mailbox, state, connectionservice.MailDeliveryID(&notice), person, notice.Key())
 		}
 	}
 }
@@ -111,8 +112,8 @@ func (s *mailSender) composeStatus(records *desk.RecordCache, e envelope) *mail.
 		parts = append(parts, text)
 	}
 	footer := continuityservice.SubscriptionFooter
-	if portal := ActivePortal(records); portal != nil && connection.PortalAddress(portal) != "" {
-		page := connection.PortalAddress(portal) + "status"
+	if portal := accessservice.ActivePortal(records); portal != nil && access.PortalAddress(portal) != "" {
+		page := access.PortalAddress(portal) + "status"
 		unsubscribe = page + "/unsubscribe/" + first.delivery.ID.String()
 		footer = i18n.T(
 			"status.footer",
@@ -121,7 +122,7 @@ func (s *mailSender) composeStatus(records *desk.RecordCache, e envelope) *mail.
 		)
 	}
 	to := mail.Address{Name: first.to.Text(identity.FieldTitle), Email: identity.Address(first.to)}
-	message := s.newMail(records, s.connection, subject, &maillayout.Message{
+	message := s.newMail(records, s.Connection, subject, &maillayout.Message{
 		Locale: localizer.Locale, Heading: subject, Sections: []maillayout.Section{{Body: strings.Join(parts, "\n\n")}},
 		Footer: []string{localizer.Text(footer)},
 	})
@@ -135,6 +136,6 @@ func (s *mailSender) composeStatus(records *desk.RecordCache, e envelope) *mail.
 
 // localizerFor returns the language of a notice's recipient, and the time zone of their site or else of the record's.
 func (s *mailSender) localizerFor(records *desk.RecordCache, notice *pendingNotice) site.Localizer {
-	code := records.SiteOf(notice.to, cmp.Or(notice.about.Space.Site(), s.SiteFor(records, s.connection)))
+	code := records.SiteOf(notice.to, cmp.Or(notice.about.Space.Site(), s.SiteFor(records, s.Connection)))
 	return site.Localizer{Locale: i18n.For(s.language(notice), "en"), Location: s.Services.ZoneOfSite(code)}
 }

@@ -1,4 +1,4 @@
-package connector
+package mailer
 
 import (
 	"cmp"
@@ -11,9 +11,9 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/mailcontent"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailcontent"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/peopleconfig"
 	peopleservice "holdfast/backend/itsm/people/service"
@@ -35,10 +35,10 @@ func (s *mailSender) language(notice *pendingNotice) string {
 	if about := notice.about; about != nil && about.Kind == reporting.KindReport && about.Text(identity.FieldLanguage) != "" {
 		return about.Text(identity.FieldLanguage)
 	}
-	if chosen := cmp.Or(notice.to.Text(identity.FieldLanguage), s.connection.Text(identity.FieldLanguage)); chosen != "" {
+	if chosen := cmp.Or(notice.to.Text(identity.FieldLanguage), s.Connection.Text(identity.FieldLanguage)); chosen != "" {
 		return chosen
 	}
-	own, custom := s.desk.Locale().Tag(), s.templates()
+	own, custom := s.Desk.Locale().Tag(), s.templates()
 	if len(custom[own]) == 0 && len(custom["en"]) > 0 {
 		return "en"
 	}
@@ -58,8 +58,8 @@ func (s *mailSender) content(records *desk.RecordCache, e envelope) *mailcontent
 	first, primary := &e[0], e.primaryNotice()
 	localizer := s.localizerFor(records, first)
 	c := &mailcontent.Content{
-		Locale: localizer.Locale, Zone: localizer.Location, Now: s.Services.Now(), Templates: s.templates(),
-		Mailbox: s.connection.Text(trait.FieldTitle), Recipient: first.to.Text(identity.FieldTitle), Primary: primary.Occasion,
+		Locale: localizer.Locale, Zone: localizer.Location, Now: s.Now(), Templates: s.templates(),
+		Mailbox: s.Connection.Text(trait.FieldTitle), Recipient: first.to.Text(identity.FieldTitle), Primary: primary.Occasion,
 	}
 	described := map[*record.State]*mailcontent.Record{}
 	for i := range e {
@@ -73,10 +73,10 @@ func (s *mailSender) content(records *desk.RecordCache, e envelope) *mailcontent
 		return c
 	}
 	about := first.about
-	c.AcceptsReplies = ticket.IsTicket(about.Kind) && slices.Contains(connection.Jobs(s.connection), connection.Inbound)
+	c.AcceptsReplies = ticket.IsTicket(about.Kind) && slices.Contains(connection.Jobs(s.Connection), connection.Inbound)
 	c.Watches = primary.Occasion == notification.Reply && about.Ref(trait.FieldAssignee) != first.to.ID &&
 		slices.Contains(about.Refs(trait.FieldWatchers), first.to.ID)
-	c.FollowsUp = c.AcceptsReplies && ticketservice.NeedsFollowUp(s.desk, ticketservice.CurrentTicket(records, about))
+	c.FollowsUp = c.AcceptsReplies && ticketservice.NeedsFollowUp(s.Desk, ticketservice.CurrentTicket(records, about))
 	c.Reopens, c.History = s.replyReopens(records, e), s.history(records, c.Locale, e)
 	return c
 }
@@ -86,26 +86,26 @@ func (s *mailSender) item(
 	records *desk.RecordCache, locale i18n.Locale, notice *pendingNotice, about *mailcontent.Record,
 ) mailcontent.Item {
 	item := mailcontent.Item{
-		Notice: notice.Notice, About: about, By: s.desk.NameOf(notice.Author), Signature: ownSignature(records, notice.Author),
+		Notice: notice.Notice, About: about, By: s.Desk.NameOf(notice.Author), Signature: ownSignature(records, notice.Author),
 	}
 	switch notice.Occasion {
 	case notification.Approval:
-		item.Text = s.desk.Approvals().FormOf(notice.about).Display(notice.Text, locale)
-		if explanation, isResubmitted := s.desk.Approvals().Resubmitted(notice.about); isResubmitted {
+		item.Text = s.Desk.Approvals().FormOf(notice.about).Display(notice.Text, locale)
+		if explanation, isResubmitted := s.Desk.Approvals().Resubmitted(notice.about); isResubmitted {
 			note := locale.Text(i18n.T("notification.resubmitted", "This request was rejected earlier and has been resubmitted."))
 			item.Text = note + "\n\n" + form.WithDetails(item.Text, explanation)
 		}
-		if status := s.desk.Approvals().ApprovalOf(notice.about, notice.to.ID); status != nil && status.Round.Until != 0 {
+		if status := s.Desk.Approvals().ApprovalOf(notice.about, notice.to.ID); status != nil && status.Round.Until != 0 {
 			about.DecisionDue = status.Round.Until.Time()
 		}
 	// A requester may create, resolve or close a ticket, but does not sign for the service desk.
 	case notification.Receipt, notification.Resolved, notification.Approved, notification.Survey:
-		if notice.Author == notice.to.ID || !s.desk.IsAgent(notice.Author) {
+		if notice.Author == notice.to.ID || !s.Desk.IsAgent(notice.Author) {
 			item.By, item.Signature = "", ""
 		}
 	case notification.SLAWarning:
-		now := s.Services.Now()
-		if c, running := peopleservice.WarnedClock(s.desk, notice.about, &notice.Notice, now); running {
+		now := s.Now()
+		if c, running := peopleservice.WarnedClock(s.Desk, notice.about, &notice.Notice, now); running {
 			item.Breached, about.Due = c.Deadline.IsMissedAt(now), c.Deadline.Due
 			item.SLATarget = locale.Text(i18n.Join(" · ", ticketservice.ClockLabels[string(c.Metric)], i18n.Verbatim(c.PartyName)))
 		}
@@ -116,12 +116,12 @@ func (s *mailSender) item(
 // describe adds to about what a notice tells its recipient of its record. Requesters and watchers get a link to the portal, and those who
 // work on the record get its main facts and links into Holdfast.
 func (s *mailSender) describe(records *desk.RecordCache, locale i18n.Locale, notice *pendingNotice, about *mailcontent.Record) {
-	state, addresses := notice.about, integrationservice.PublicAddresses(records)
-	kind, _ := s.desk.Kinds().Kind(state.Kind)
+	state, addresses := notice.about, mailservice.PublicAddresses(records)
+	kind, _ := s.Desk.Kinds().Kind(state.Kind)
 	about.Number, about.Title = state.Text(trait.FieldNumber), state.Text(cmp.Or(kind, &record.Kind{}).Title)
 	about.IsReport, about.IsOrder = state.Kind == reporting.KindReport, state.Kind == ticket.Request
 	if mailcontent.RepeatsDescription(notice.Occasion) {
-		about.Description = s.desk.Approvals().FormOf(state).Display(state.Text(trait.FieldDescription), locale)
+		about.Description = s.Desk.Approvals().FormOf(state).Display(state.Text(trait.FieldDescription), locale)
 	}
 	isParticipant := ticket.IsTicket(state.Kind) && ticketservice.IsParticipant(state, notice.to.ID)
 	if isParticipant && about.Number != "" {
@@ -132,19 +132,19 @@ func (s *mailSender) describe(records *desk.RecordCache, locale i18n.Locale, not
 	if notification.IsForRequester(notice.Occasion) {
 		return
 	}
-	isAgent := s.desk.IsAgent(notice.to.ID)
+	isAgent := s.Desk.IsAgent(notice.to.ID)
 	if isAgent && about.Number != "" {
 		about.BrowserLink, about.AppLink = addresses.ForAgents(about.Number)
 	}
 	worksOnIt := isAgent || notice.Occasion == notification.Assigned || notice.Occasion == notification.SLAWarning
 	if worksOnIt || notice.Occasion == notification.Approval {
-		about.Requester = s.desk.NameOf(state.Ref(trait.FieldCaller))
+		about.Requester = s.Desk.NameOf(state.Ref(trait.FieldCaller))
 	}
 	if priority := state.Text(trait.FieldPriority); worksOnIt && priority != "" {
 		about.Priority = locale.Term(s.Services.Label(state.Kind, trait.FieldPriority, priority))
 	}
 	if worksOnIt && about.Due.IsZero() && notice.Occasion != notification.Approval { // an approver has the approval's own deadline
-		about.Due = clock.TimeOrZero(ticketservice.NextDue(s.desk, state))
+		about.Due = clock.TimeOrZero(ticketservice.NextDue(s.Desk, state))
 	}
 }
 
@@ -158,8 +158,8 @@ func ownSignature(records *desk.RecordCache, author record.ID) string {
 
 // signature returns the author's own or default signature for their text, as Markdown. author is zero if no person wrote it.
 func (s *mailSender) signature(records *desk.RecordCache, locale i18n.Locale, author record.ID, text string) string {
-	mailbox := s.connection.Text(trait.FieldTitle)
-	return mailcontent.SignatureBelow(text, locale, ownSignature(records, author), s.desk.NameOf(author), mailbox)
+	mailbox := s.Connection.Text(trait.FieldTitle)
+	return mailcontent.SignatureBelow(text, locale, ownSignature(records, author), s.Desk.NameOf(author), mailbox)
 }
 
 // replyReopens reports whether a mail announces the resolution of a ticket that its requester can still reopen.
@@ -169,5 +169,5 @@ func (s *mailSender) replyReopens(records *desk.RecordCache, e envelope) bool {
 		return false
 	}
 	state := records.Get(resolved.Source)
-	return state != nil && desk.ReplyReopens(s.desk, state)
+	return state != nil && desk.ReplyReopens(s.Desk, state)
 }

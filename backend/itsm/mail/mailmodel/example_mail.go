@@ -1,4 +1,4 @@
-package connection
+package mailmodel
 
 // The test of an email template uses two progress records of a mailbox, so that the administrator and the leader never write the same
 // field. These are their names for ProgressID.

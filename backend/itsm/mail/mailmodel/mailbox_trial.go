@@ -1,6 +1,9 @@
-package connection
+package mailmodel
 
-import "holdfast/backend/core/i18n"
+import (
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/itsm/connection"
+)
 
 // A mailbox's test uses two progress records, so that the administrator and the leader never write the same field. These are their names
 // for ProgressID.
@@ -60,7 +63,7 @@ func (s TestStep) Explanation() i18n.Text { return i18n.Decode(s.Message, s.Engl
 
 // TestStepNames returns the steps of one direction in their order.
 func TestStepNames(direction string) []string {
-	if direction == Inbound {
+	if direction == connection.Inbound {
 		return []string{StepConnect, StepTLS, StepSignIn, StepFolder}
 	}
 	return []string{StepConnect, StepTLS, StepSignIn, StepSend}

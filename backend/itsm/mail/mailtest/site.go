@@ -1,9 +1,9 @@
-// Package integrationtest connects a test site to real mail and directory servers on loopback. It serves the tests of every area that
-// sends or receives mail.
-package integrationtest
+// Package mailtest connects a test site to real mail servers on loopback. It serves the tests of every area that sends or receives mail.
+package mailtest
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/connection/connectiontest"
 	"holdfast/backend/remote/remotetest"
 )
 
@@ -30,23 +31,10 @@ func NewMailSite(t testing.TB, options ...apptest.Option) *MailSite {
 	apptest.Parallel(t)
 	s := &MailSite{IMAP: remotetest.StartIMAP(t), SMTP: remotetest.StartSMTP(t)}
 	s.App = apptest.New(t, append(options, apptest.Frozen())...) // after the servers, so that it is closed before them
-	s.Mailbox = Connect(t, s.App, "mailbox", apptest.Fields{
+	s.Mailbox = connectiontest.Connect(t, s.App, "mailbox", apptest.Fields{
 		"email": "help@northlake.example", "imap_server": s.IMAP.Address, "smtp_server": s.SMTP.Address,
 	})
 	return s
-}
-
-// Connect creates a connection of the given kind with the certificate and the password of the test servers, waits until it is committed,
-// and returns its id. It adds a title and the certificate to fields.
-func Connect(t testing.TB, p *apptest.App, kind string, fields apptest.Fields) string {
-	t.Helper()
-	fields["title"] = "Northlake IT"
-	fields["trusted_certificate"], _ = remotetest.Certificate()
-	id := p.Create(t, kind, fields)
-	p.WaitCommitted(t)
-	apptest.Post[any](t, p, "/connections/"+id+"/secret", apptest.Fields{"secret": remotetest.Password})
-	p.WaitCommitted(t)
-	return id
 }
 
 // Message returns a raw mail with a unique Message-ID. headers are further header lines, separated by CRLF.
@@ -104,4 +92,17 @@ func (s *MailSite) Sent(t testing.TB, total int) []*mail.Mail {
 	s.Clock.Advance(time.Minute)
 	s.WaitForDeliveries(t, "waiting", 0)
 	return s.SMTP.Take(t)
+}
+
+// MailsTo returns the subjects, texts and file names of the mails to an address.
+func MailsTo(mails []*mail.Mail, address string) (all string) {
+	for _, m := range mails {
+		if slices.ContainsFunc(m.Others, func(to mail.Address) bool { return to.Email == address }) {
+			all += m.Subject + "\n" + m.Text + "\n"
+			for _, file := range m.Files {
+				all += file.Name + "\n"
+			}
+		}
+	}
+	return all
 }

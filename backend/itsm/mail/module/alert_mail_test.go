@@ -9,12 +9,13 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 )
 
 func TestAnSLAMailNamesTheTargetAndTellsAWarningFromABreach(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	hanna := addAgent(t, o.App, "hanna")
+	o := mailtest.NewMailSite(t)
+	hanna := connectiontest.AddAgent(t, o.App, "hanna")
 	var policy strings.Builder
 	policy.WriteString("label: Standard\nkind: incident\ndefault: true\npromises:\n")
 	for _, priority := range "12345" {
@@ -39,8 +40,8 @@ func TestAnSLAMailNamesTheTargetAndTellsAWarningFromABreach(t *testing.T) {
 }
 
 func TestTheSubjectOfAMailNamesAMentionOrAPage(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	hanna := addAgent(t, o.App, "hanna")
+	o := mailtest.NewMailSite(t)
+	hanna := connectiontest.AddAgent(t, o.App, "hanna")
 	id := uuid.MustParse(o.CreateIncident(t, nil))
 	o.Mutate(t, id, desk.SystemNote(id, uuid.New(), "@hanna", uuid.MustParse(hanna))...)
 	apptest.AssertContains(t, o.Sent(t, 1)[0].Subject, "You were mentioned: No connection")

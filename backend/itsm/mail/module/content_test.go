@@ -4,14 +4,14 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 )
 
 func TestATicketShowsTablesAndEmptyFilesAndSaysThatMailIsEncrypted(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	all := o.Receive(t,
-		integrationtest.Message("eva@k.example", "Subject: Secret", "-----BEGIN PGP MESSAGE-----\r\n\r\nx"),
-		integrationtest.Message("eva@k.example", "Subject: Starters\r\nContent-Type: multipart/mixed; boundary=b",
+		mailtest.Message("eva@k.example", "Subject: Secret", "-----BEGIN PGP MESSAGE-----\r\n\r\nx"),
+		mailtest.Message("eva@k.example", "Subject: Starters\r\nContent-Type: multipart/mixed; boundary=b",
 			"--b\r\nContent-Type: text/html\r\n\r\n<table><tr><th>Name<th>VPN<tr><td>Ute<td></table>\r\n"+
 				"--b\r\nContent-Disposition: attachment; filename=empty.log\r\n\r\n\r\n--b--"),
 	)

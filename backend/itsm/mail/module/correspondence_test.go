@@ -9,11 +9,13 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
+	mailservice "holdfast/backend/itsm/mail/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
@@ -21,14 +23,14 @@ import (
 
 // emailTicket is a ticket that Eva opened by mail, whose receipt has been sent.
 type emailTicket struct {
-	*integrationtest.MailSite
+	*mailtest.MailSite
 	t  *testing.T
 	id string
 }
 
 func newEmailTicket(t *testing.T, headers string) *emailTicket {
-	o := integrationtest.NewMailSite(t)
-	id := o.Receive(t, integrationtest.Message("eva@k.example", headers+"Subject: Scanner", "It jams on my payslip"))[0].ID.String()
+	o := mailtest.NewMailSite(t)
+	id := o.Receive(t, mailtest.Message("eva@k.example", headers+"Subject: Scanner", "It jams on my payslip"))[0].ID.String()
 	o.Sent(t, 1)
 	return &emailTicket{o, t, id}
 }
@@ -56,7 +58,7 @@ func (e *emailTicket) view() ticketservice.TicketView {
 }
 
 // save stores an email, and returns its id once it is committed and has the given number of deliveries.
-func (e *emailTicket) save(deliveries int, request integrationservice.EmailRequest) string {
+func (e *emailTicket) save(deliveries int, request mailservice.EmailRequest) string {
 	e.t.Helper()
 	request.Item = uuid.NewString()
 	e.Clock.Advance(time.Second)
@@ -75,7 +77,7 @@ func (e *emailTicket) flush() []string {
 }
 
 // send sends an email that must leave as exactly one mail, and returns that with the server's list of its recipients.
-func (e *emailTicket) send(request integrationservice.EmailRequest) (sent *mail.Mail, envelope string) {
+func (e *emailTicket) send(request mailservice.EmailRequest) (sent *mail.Mail, envelope string) {
 	e.t.Helper()
 	e.save(len(request.To)+len(request.Cc)+len(request.Bcc), request)
 	out := e.flush()
@@ -95,7 +97,7 @@ func splitEnvelope(t *testing.T, raw string) (sent *mail.Mail, envelope string) 
 func (e *emailTicket) receive(from, headers, text string) {
 	e.t.Helper()
 	e.Clock.Advance(time.Second)
-	if all := e.Receive(e.t, integrationtest.Message(from, headers, text)); len(all) != 1 {
+	if all := e.Receive(e.t, mailtest.Message(from, headers, text)); len(all) != 1 {
 		e.t.Fatalf("%q opened another ticket", text)
 	}
 }
@@ -111,7 +113,7 @@ func TestAReplyIsOneMailAndReplyAllFollowsTheConversation(t *testing.T) {
 	e := newEmailTicket(t, "To: help@northlake.example\r\nCc: tom@k.example, ida@k.example\r\n")
 	eva := recipients("eva@k.example")
 	apptest.AssertContains(t, listed(e.view().Correspondence.ReplyAll), "eva@k.example |", " tom@k.example", " ida@k.example")
-	sent, envelope := e.send(integrationservice.EmailRequest{Text: "Which tray?", Recipients: site.Recipients{
+	sent, envelope := e.send(mailservice.EmailRequest{Text: "Which tray?", Recipients: site.Recipients{
 		To: eva, Cc: recipients("tom@k.example Max@k.example unknown@k.example"), Bcc: recipients("audit@k.example"),
 	}})
 	if envelope != "eva@k.example, tom@k.example, max@k.example, audit@k.example" || len(sent.Cc) != 3 || sent.Automatic {
@@ -143,8 +145,8 @@ func TestAReplyIsOneMailAndReplyAllFollowsTheConversation(t *testing.T) {
 	e.CommitEdit(t, e.id, apptest.Fields{"op": "remove", "field": "watchers", "value": tom[0].String()})
 	e.requireReplyAll("eva@k.example | max@k.example zoe@k.example")
 
-	integrationtest.Connect(t, e.App, "portal", apptest.Fields{})
-	page := signedInByMail(t, e.MailSite, servePortal(t, e.App), "eva@k.example").open("records/"+e.id, "", "Which tray?", "Mine too")
+	connectiontest.Connect(t, e.App, "portal", apptest.Fields{})
+	page := portaltest.SignedInByMail(t, e.MailSite, portaltest.Serve(t, e.App), "eva@k.example").Open("records/"+e.id, "", "Which tray?", "Mine too")
 	apptest.AssertOmits(t, page, "audit@", "Noted for the file")
 	printed := e.PDFText(t, "/records/"+e.id+"/paper", "copied")
 	apptest.AssertContains(t, printed, "Which tray?")
@@ -154,7 +156,7 @@ func TestAReplyIsOneMailAndReplyAllFollowsTheConversation(t *testing.T) {
 func TestOnlyARefusedRecipientIsRetried(t *testing.T) {
 	e := newEmailTicket(t, "")
 	e.SMTP.Respond(t, "RCPT-busy@k.example", "451 4.2.1 Try again later")
-	e.save(2, integrationservice.EmailRequest{
+	e.save(2, mailservice.EmailRequest{
 		Text: "Hello", Recipients: site.Recipients{To: recipients("eva@k.example"), Cc: recipients("busy@k.example")},
 	})
 	e.Clock.Advance(time.Minute)
@@ -181,18 +183,18 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 	e.Set(t, e.id, "assignee", e.Actor().Person.String())
 	e.CommitEdit(t, e.id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Supplier"}})
 	log := e.AttachItem(t, e.id, "log.txt", "text/plain", []byte("E42"))
-	sent, envelope := e.send(integrationservice.EmailRequest{
+	sent, envelope := e.send(mailservice.EmailRequest{
 		Text: "Please repair it", Files: []string{log}, Recipients: site.Recipients{To: recipients("support@v.example")},
-		Side: &integrationservice.SideRequest{Subject: "Roller", Forwarded: "The tray squeaks"},
+		Side: &mailservice.SideRequest{Subject: "Roller", Forwarded: "The tray squeaks"},
 	})
 	if envelope != "support@v.example" || len(sent.Files) != 1 || len(sent.References) > 0 {
 		t.Errorf("it went to %s: %+v", envelope, sent)
 	}
 	apptest.AssertContains(t, sent.Text, "Please repair it", "The tray squeaks", "Kind regards")
 	apptest.AssertOmits(t, sent.Subject+sent.Text, "Scanner", "payslip", "eva@")
-	other, _ := e.send(integrationservice.EmailRequest{
+	other, _ := e.send(mailservice.EmailRequest{
 		Text: "Is it leased?", Recipients: site.Recipients{To: recipients("lease@w.example")},
-		Side: &integrationservice.SideRequest{Subject: "Lease"},
+		Side: &mailservice.SideRequest{Subject: "Lease"},
 	})
 
 	e.receive("support@v.example", "In-Reply-To: <"+sent.ID+">\r\nCc: eva@k.example, boss@v.example", "It costs 400")
@@ -218,21 +220,21 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 	}
 	e.WaitForText(t, "/notifications", `"occasion":"reply"`)
 
-	next, _ := e.send(integrationservice.EmailRequest{
-		Text: "Go ahead", Recipients: sides[0].ReplyAll, Side: &integrationservice.SideRequest{ID: sides[0].ID},
+	next, _ := e.send(mailservice.EmailRequest{
+		Text: "Go ahead", Recipients: sides[0].ReplyAll, Side: &mailservice.SideRequest{ID: sides[0].ID},
 	})
 	if !strings.HasSuffix(next.Subject, "[CASE-1234567] Roller") || len(slices.Compact(slices.Clone(next.References))) != 4 ||
 		!slices.Contains(next.References, sent.ID) {
 		t.Errorf("%+v", next)
 	}
-	reply, _ := e.send(integrationservice.EmailRequest{
+	reply, _ := e.send(mailservice.EmailRequest{
 		Text: "A technician is coming", Recipients: site.Recipients{To: recipients("eva@k.example")},
 	})
 	if slices.ContainsFunc(reply.References, func(id string) bool { return slices.Contains(next.References, id) }) {
 		t.Errorf("the requester's mail refers to %v", reply.References)
 	}
-	integrationtest.Connect(t, e.App, "portal", apptest.Fields{})
-	page := signedInByMail(t, e.MailSite, servePortal(t, e.App), "eva@k.example").open("records/"+e.id, "", "A technician is coming")
+	connectiontest.Connect(t, e.App, "portal", apptest.Fields{})
+	page := portaltest.SignedInByMail(t, e.MailSite, portaltest.Serve(t, e.App), "eva@k.example").Open("records/"+e.id, "", "A technician is coming")
 	printed := e.PDFText(t, "/records/"+e.id+"/paper", "side")
 	apptest.AssertContains(t, printed, "A technician is coming")
 	apptest.AssertOmits(t, page+reply.Text+printed, "v.example", "Please repair", "It costs", "Roller", "log.txt")
@@ -241,14 +243,14 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 	e := newEmailTicket(t, "")
 	to := site.Recipients{To: recipients("eva@k.example"), Cc: recipients("max@k.example"), Bcc: recipients("audit@k.example")}
-	undone := e.save(3, integrationservice.EmailRequest{Text: "Wrong ticket", Recipients: to})
+	undone := e.save(3, mailservice.EmailRequest{Text: "Wrong ticket", Recipients: to})
 	e.CommitMutations(t, uuid.MustParse(e.id), record.Mutation{
 		Op: record.OpAppend, Field: trait.FieldReplies, Value: trait.Retraction(uuid.MustParse(undone)),
 	})
 	e.WaitForDeliveries(t, "dropped", 3)
 	e.requireReplyAll("eva@k.example |")
 
-	erased := e.save(3, integrationservice.EmailRequest{Text: "A password", Recipients: to})
+	erased := e.save(3, mailservice.EmailRequest{Text: "A password", Recipients: to})
 	found := e.Body(t, "/personal-data?also=max@k.example")
 	apptest.AssertContains(t, found, erased)
 	apptest.AssertOmits(t, found, "audit@")
@@ -264,12 +266,12 @@ func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 		t.Errorf("%q", out)
 	}
 
-	for why, request := range map[string]integrationservice.EmailRequest{
+	for why, request := range map[string]mailservice.EmailRequest{
 		"is not a valid email address": {Text: "x", Recipients: site.Recipients{To: recipients("a@k.example,b@k.example")}},
 		"own mailboxes":                {Text: "x", Recipients: site.Recipients{Cc: recipients("HELP@northlake.example")}},
 		"at least one recipient":       {Text: "x"},
-		"Enter a subject":              {Text: "x", Recipients: to, Side: &integrationservice.SideRequest{}},
-		"no such side conversation":    {Text: "x", Recipients: to, Side: &integrationservice.SideRequest{ID: uuid.NewString()}},
+		"Enter a subject":              {Text: "x", Recipients: to, Side: &mailservice.SideRequest{}},
+		"no such side conversation":    {Text: "x", Recipients: to, Side: &mailservice.SideRequest{ID: uuid.NewString()}},
 	} {
 		e.AssertRefused(t, "/tickets/"+e.id+"/emails", request, why)
 	}
@@ -277,14 +279,14 @@ func TestAnUndoneOrErasedEmailIsNotSent(t *testing.T) {
 
 func TestASideConversationFollowsAMerge(t *testing.T) {
 	e := newEmailTicket(t, "")
-	sent, _ := e.send(integrationservice.EmailRequest{
+	sent, _ := e.send(mailservice.EmailRequest{
 		Text: "Please repair it", Recipients: site.Recipients{To: recipients("support@v.example")},
-		Side: &integrationservice.SideRequest{Subject: "Roller"},
+		Side: &mailservice.SideRequest{Subject: "Roller"},
 	})
-	target := e.Receive(t, integrationtest.Message("tom@k.example", "Subject: Same here", "x"))[1].ID.String()
+	target := e.Receive(t, mailtest.Message("tom@k.example", "Subject: Same here", "x"))[1].ID.String()
 	e.Merge(t, uuid.MustParse(e.id), target)
 	e.WaitCommitted(t)
-	e.Receive(t, integrationtest.Message("other@v.example", "Subject: Re: "+sent.Subject, "Tomorrow"))
+	e.Receive(t, mailtest.Message("other@v.example", "Subject: Re: "+sent.Subject, "Tomorrow"))
 	e.id = target
 	view := e.view()
 	last := view.Conversation[len(view.Conversation)-1]

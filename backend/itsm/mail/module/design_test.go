@@ -17,15 +17,16 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	integrationapi "holdfast/backend/itsm/integration/httpapi"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/connectiontest"
+	mailapi "holdfast/backend/itsm/mail/httpapi"
+	"holdfast/backend/itsm/mail/mailtest"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
 
 // textsByRecipient is sentByRecipient for the text parts.
-func textsByRecipient(t *testing.T, o *integrationtest.MailSite, waiting int) map[string]string {
+func textsByRecipient(t *testing.T, o *mailtest.MailSite, waiting int) map[string]string {
 	t.Helper()
 	texts := sentByRecipient(t, o, waiting)
 	for address, raw := range texts {
@@ -35,10 +36,10 @@ func textsByRecipient(t *testing.T, o *integrationtest.MailSite, waiting int) ma
 }
 
 func TestMailsRepeatOnlyWhatTheirRecipientMaySee(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	const eva, early, late = "eva@k.example", "early@k.example", "late@k.example"
-	integrationtest.Connect(t, o.App, "portal", apptest.Fields{"url": "help.northlake.example"})
-	id := o.Receive(t, integrationtest.Message(eva, "Cc: "+early+"\r\nSubject: VPN", "It drops every hour"))[0].ID.String()
+	connectiontest.Connect(t, o.App, "portal", apptest.Fields{"url": "help.northlake.example"})
+	id := o.Receive(t, mailtest.Message(eva, "Cc: "+early+"\r\nSubject: VPN", "It drops every hour"))[0].ID.String()
 	receipt := mail.Read([]byte(sentByRecipient(t, o, 1)[eva]))
 	apptest.AssertContains(t, receipt.Text, "You reported:", "It drops every hour")
 	apptest.AssertContains(t, receipt.Text, "https://help.northlake.example/portal/tickets/INC-LYO-00001")
@@ -47,7 +48,7 @@ func TestMailsRepeatOnlyWhatTheirRecipientMaySee(t *testing.T) {
 	o.Comment(t, id, "replies", "Which version is it")
 	sentByRecipient(t, o, 2)
 	const answer = "Version five\n\nOn 1 May 2026, IT wrote:\n> A collapsed quote"
-	o.Receive(t, integrationtest.Message(eva, "In-Reply-To: <"+receipt.ID+">", answer))
+	o.Receive(t, mailtest.Message(eva, "In-Reply-To: <"+receipt.ID+">", answer))
 	o.Comment(t, id, "replies", "Meant for another ticket")
 	replies := o.Record(t, id).Fields["replies"].Items
 	o.CommitMutations(t, uuid.MustParse(id), record.Mutation{
@@ -72,7 +73,7 @@ func TestMailsRepeatOnlyWhatTheirRecipientMaySee(t *testing.T) {
 func TestAMailToSeveralPeopleRepeatsOnlyWhatAllOfThemHaveReceived(t *testing.T) {
 	e := newEmailTicket(t, "")
 	send := func(text, to, cc, bcc string) string {
-		request := integrationservice.EmailRequest{Text: text}
+		request := mailservice.EmailRequest{Text: text}
 		request.To, request.Cc, request.Bcc = recipients(to), recipients(cc), recipients(bcc)
 		e.save(len(request.To)+len(request.Cc)+len(request.Bcc), request)
 		return mail.Read([]byte(e.flush()[0])).Text
@@ -90,8 +91,8 @@ func TestAMailToSeveralPeopleRepeatsOnlyWhatAllOfThemHaveReceived(t *testing.T) 
 }
 
 func TestAnAgentsNotificationHasTheFactsInTheirLanguageAndZone(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	id := o.Receive(t, integrationtest.Message("Eva Kern <eva@k.example>", "Subject: VPN", "It drops every hour"))[0].ID
+	o := mailtest.NewMailSite(t)
+	id := o.Receive(t, mailtest.Message("Eva Kern <eva@k.example>", "Subject: VPN", "It drops every hour"))[0].ID
 	o.Create(t, "site", apptest.Fields{"title": "Tokyo", "code": "TYO", "zone": "Asia/Tokyo"})
 	agent := o.Create(t, "person", apptest.Fields{
 		"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}, "language": "de", "site": "TYO",
@@ -107,7 +108,7 @@ func TestAnAgentsNotificationHasTheFactsInTheirLanguageAndZone(t *testing.T) {
 func TestTheBrandingFallsBackToThePortalAndTheLetterhead(t *testing.T) {
 	p := apptest.New(t)
 	preview := func() string {
-		return apptest.Post[integrationservice.MailPreview](t, p, "/mail/preview", apptest.Fields{"template": "receipt", "language": "en"}).HTML
+		return apptest.Post[mailservice.MailPreview](t, p, "/mail/preview", apptest.Fields{"template": "receipt", "language": "en"}).HTML
 	}
 	p.Create(t, "portal", apptest.Fields{"title": "Help", "house_colour": "teal"})
 	p.PublishFile(t, "paper/letterhead.yaml", "organisation: Northlake Ltd\n")
@@ -118,7 +119,7 @@ func TestTheBrandingFallsBackToThePortalAndTheLetterhead(t *testing.T) {
 	if err := png.Encode(&upload, noise); err != nil {
 		t.Fatal(err)
 	}
-	logo := apptest.Post[integrationapi.LogoPicture](t, p, "/mail/logo", apptest.Fields{"content": upload.Bytes()})
+	logo := apptest.Post[mailapi.LogoPicture](t, p, "/mail/logo", apptest.Fields{"content": upload.Bytes()})
 	form := apptest.Post[site.ConfigForm](t, p, "/config/form", apptest.Fields{
 		"path": "branding/branding.yaml", "text": "",
 		"value": apptest.Fields{"name": "Northlake", "colour": "#ffe000", "logo": logo.Content},
@@ -138,12 +139,12 @@ func TestTheLeaderSendsATestMailForADesktopAndReportsTheOutcome(t *testing.T) {
 		"template": "receipt", "language": "de", "texts": apptest.Fields{"receipt": "Entwurf {number}"}, "to": "a@k.example",
 	}
 	desktop.AssertRefused(t, "/mail/test", request, "No mailbox can send")
-	mailbox := integrationtest.Connect(t, node, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": smtp.Address})
-	send := func(want string) integrationservice.TestMail {
+	mailbox := connectiontest.Connect(t, node, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": smtp.Address})
+	send := func(want string) mailservice.TestMail {
 		desktop.CatchUpWith(t, node)
 		apptest.Post[any](t, desktop, "/mail/test", request)
-		return waittest.For(t, "the state "+want, func() (integrationservice.TestMail, bool) {
-			test := apptest.Get[integrationservice.TestMail](t, desktop, "/mail/test")
+		return waittest.For(t, "the state "+want, func() (mailservice.TestMail, bool) {
+			test := apptest.Get[mailservice.TestMail](t, desktop, "/mail/test")
 			return test, test.State == want
 		})
 	}
@@ -162,9 +163,9 @@ func TestTheLeaderSendsATestMailForADesktopAndReportsTheOutcome(t *testing.T) {
 }
 
 func TestACustomReceiptIsSignedByTheMailboxAsInItsPreview(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	o.PublishFile(t, "mail/wording.yaml", `en: {receipt: "Thank you.\n\nYour desk, {by}"}`)
-	o.Receive(t, integrationtest.Message("Eva Kern <eva@k.example>", "Subject: VPN", "It drops"))
+	o.Receive(t, mailtest.Message("Eva Kern <eva@k.example>", "Subject: VPN", "It drops"))
 	receipt := o.Sent(t, 1)[0]
 	example := apptest.Fields{"template": "receipt", "language": "en"}
 	preview := apptest.Call[struct{ Text string }](t, o.App, http.MethodPost, "/mail/preview", example)
@@ -173,12 +174,12 @@ func TestACustomReceiptIsSignedByTheMailboxAsInItsPreview(t *testing.T) {
 }
 
 func TestANotificationThatIsHeldBackSaysWhy(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: VPN", "It drops"))[0].ID.String()
+	o := mailtest.NewMailSite(t)
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: VPN", "It drops"))[0].ID.String()
 	ben := o.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	o.Set(t, id, "assignee", ben)
 	receipt := sentByRecipient(t, o, 2)["eva@k.example"]
-	o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(receipt), "It has dropped again"))
+	o.Receive(t, mailtest.Message("eva@k.example", inReplyTo(receipt), "It has dropped again"))
 	o.WaitForDeliveries(t, "waiting", 1)
 	o.Clock.Advance(time.Minute)
 	waittest.Equal(t, "whether the reason is shown", true, func() bool {

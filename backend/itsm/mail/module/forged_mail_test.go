@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/remote/graph/graphtest"
 	"holdfast/backend/service/sla"
@@ -30,9 +32,9 @@ type scannerTicket struct {
 }
 
 func newScannerTicket(t *testing.T) *scannerTicket {
-	o := integrationtest.NewMailSite(t)
-	question := integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams")
-	ben, id := addAgent(t, o.App, "ben"), o.Receive(t, question)[0].ID.String()
+	o := mailtest.NewMailSite(t)
+	question := mailtest.Message("eva@k.example", "Subject: Scanner", "It jams")
+	ben, id := connectiontest.AddAgent(t, o.App, "ben"), o.Receive(t, question)[0].ID.String()
 	o.Set(t, id, "assignee", ben)
 	out := o.Sent(t, 2)
 	answering := func(address string) string { return "In-Reply-To: <" + mailTo(t, out, address).ID + ">\r\n" }
@@ -68,7 +70,7 @@ func TestAFailedVerdictIsHeldAndItsReleaseGivesNoAuthority(t *testing.T) {
 	s.requireNoAuthority("Send me your password")
 	s.Clock.Advance(agentMailSpacing)
 	apptest.AssertContains(t, mailTo(t, s.Sent(t, 3), benAtDesk).Text, unverified)
-	apptest.AssertOmits(t, portalLogin(t, s.MailSite)("eva@k.example").open("records/"+s.id, "", "It jams"), "your password")
+	apptest.AssertOmits(t, portaltest.Login(t, s.MailSite)("eva@k.example").Open("records/"+s.id, "", "It jams"), "your password")
 }
 
 func TestAnAgentsAddressAloneHasNoAuthority(t *testing.T) {
@@ -88,10 +90,10 @@ func TestAnAgentsAddressAloneHasNoAuthority(t *testing.T) {
 	s.receive("mia@northlake.example", s.receipt+toEvaAndThief, "I approve")
 	s.requireNoAuthority("I approve")
 
-	forged := integrationtest.Message(benAtDesk, byNumber+toEvaAndThief, "Restart it")
-	s.Receive(t, forged, integrationtest.Message("thief@evil.example", inReplyTo(forged), "Let me in"))
+	forged := mailtest.Message(benAtDesk, byNumber+toEvaAndThief, "Restart it")
+	s.Receive(t, forged, mailtest.Message("thief@evil.example", inReplyTo(forged), "Let me in"))
 	s.requireNoAuthority("Restart it")
-	state := s.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(forged), "That helped"))[0]
+	state := s.Receive(t, mailtest.Message("eva@k.example", inReplyTo(forged), "That helped"))[0]
 	if replies := entriesOf(state, "replies"); !slices.Equal(replies, []string{"That helped"}) {
 		t.Errorf("the requester's answer gave the replies %q", replies)
 	}
@@ -133,18 +135,18 @@ func TestTheNamedServersVerdictProvesAnAgent(t *testing.T) {
 }
 
 func TestMicrosoftsVerdictNeedsNoSetting(t *testing.T) {
-	s := newGraphSite(t, func(*graphSite, apptest.Fields) {})
-	addAgent(t, s.App, "ben")
-	s.receive(t, "Subject: Scanner", "It jams")
+	s := mailtest.NewGraphSite(t, func(*mailtest.GraphSite, apptest.Fields) {})
+	connectiontest.AddAgent(t, s.App, "ben")
+	s.Receive(t, "Subject: Scanner", "It jams")
 	const outside = "Authentication-Results: spf=pass (sender IP is 192.0.2.1) smtp.mailfrom=evil.example;dmarc=none"
 	for text, headers := range map[string]string{
 		"Genuine":    "Authentication-Results: dkim=none header.d=none;dmarc=none\r\nX-MS-Exchange-Organization-AuthAs: Internal\r\n",
 		"Doubted":    outside + ";compauth=fail reason=001\r\n",
 		"Misaligned": outside + "\r\n" + dmarcPassed,
 	} {
-		s.inbox.Deliver(graphtest.Message{Raw: integrationtest.Message(benAtDesk, headers+byNumber+"To: eva@k.example", text)})
+		s.Inbox.Deliver(graphtest.Message{Raw: mailtest.Message(benAtDesk, headers+byNumber+"To: eva@k.example", text)})
 	}
-	s.receive(t, outside+";compauth=fail reason=001\r\n"+byNumber+"To: help@northlake.example", "Thanks")
+	s.Receive(t, outside+";compauth=fail reason=001\r\n"+byNumber+"To: help@northlake.example", "Thanks")
 	state := s.Desk().Records().Find("incident", nil)[0]
 	if replies := slices.Sorted(slices.Values(entriesOf(state, "replies"))); !slices.Equal(replies, []string{"Genuine", "Thanks"}) {
 		t.Errorf("the replies are %q", replies)
@@ -154,16 +156,16 @@ func TestMicrosoftsVerdictNeedsNoSetting(t *testing.T) {
 }
 
 func TestNoForgeryWritesIntoARestrictedTicket(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	hr := addHR(t, o.App, addAgent(t, o.App, "hanna"))
-	question := integrationtest.Message("eva@k.example", "Subject: Complaint", "Please help")
+	o := mailtest.NewMailSite(t)
+	hr := connectiontest.AddHR(t, o.App, connectiontest.AddAgent(t, o.App, "hanna"))
+	question := mailtest.Message("eva@k.example", "Subject: Complaint", "Please help")
 	id := o.Receive(t, question)[0].ID.String()
 	o.Set(t, id, "restricted_to", hr)
 	o.Settle(t)
 	all := o.Receive(t,
-		integrationtest.Message("hanna@northlake.example", byNumber+toEvaAndThief, "Forged"),
-		integrationtest.Message("hanna@northlake.example", inReplyTo(question), "Forged"),
-		integrationtest.Message("thief@evil.example", "In-Reply-To: <INC-LYO-00001@northlake.example>", "Forged"))
+		mailtest.Message("hanna@northlake.example", byNumber+toEvaAndThief, "Forged"),
+		mailtest.Message("hanna@northlake.example", inReplyTo(question), "Forged"),
+		mailtest.Message("thief@evil.example", "In-Reply-To: <INC-LYO-00001@northlake.example>", "Forged"))
 	if apptest.AssertOmits(t, o.Body(t, "/tickets/"+id), "Forged"); len(all) != 4 {
 		t.Fatalf("there are %d tickets, want one more for each mail", len(all))
 	}
@@ -175,25 +177,25 @@ func TestNoForgeryWritesIntoARestrictedTicket(t *testing.T) {
 }
 
 func TestAGuessedNumberOpensNoRestrictedThreadToAStranger(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	hr := addHR(t, o.App, addAgent(t, o.App, "hanna"))
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Complaint", "Please help"))[0].ID.String()
+	o := mailtest.NewMailSite(t)
+	hr := connectiontest.AddHR(t, o.App, connectiontest.AddAgent(t, o.App, "hanna"))
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Complaint", "Please help"))[0].ID.String()
 	o.Set(t, id, "restricted_to", hr)
 	o.Settle(t)
-	guess := integrationtest.Message("eva@k.example", byNumber+"To: help@northlake.example", "Any news?")
+	guess := mailtest.Message("eva@k.example", byNumber+"To: help@northlake.example", "Any news?")
 	o.Receive(t, guess)
-	o.Receive(t, integrationtest.Message("thief@evil.example", inReplyTo(guess), "Forged"))
-	o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(guess), "Still waiting"))
+	o.Receive(t, mailtest.Message("thief@evil.example", inReplyTo(guess), "Forged"))
+	o.Receive(t, mailtest.Message("eva@k.example", inReplyTo(guess), "Still waiting"))
 	page := o.Body(t, "/tickets/"+id)
 	apptest.AssertContains(t, page, "Any news?", "Still waiting")
 	apptest.AssertOmits(t, page, "Forged")
 }
 
 func TestAnUnverifiedAgentChoosesNobodyForANewTicket(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	addAgent(t, o.App, "ben")
+	o := mailtest.NewMailSite(t)
+	connectiontest.AddAgent(t, o.App, "ben")
 	o.WaitCommitted(t)
-	state := o.Receive(t, integrationtest.Message(benAtDesk, "Subject: Fwd: Access\r\nCc: thief@evil.example",
+	state := o.Receive(t, mailtest.Message(benAtDesk, "Subject: Fwd: Access\r\nCc: thief@evil.example",
 		"REMARK\r\n\r\n---------- Forwarded message ---------\r\nFrom: Boss <boss@k.example>\r\nDate: Monday\r\n\r\nGrant it"))[0]
 	if requesterOf(o, state) != benAtDesk || len(state.Refs("watchers")) > 0 {
 		t.Errorf("the requester is %s, with the watchers %v", requesterOf(o, state), state.Refs("watchers"))
@@ -203,7 +205,7 @@ func TestAnUnverifiedAgentChoosesNobodyForANewTicket(t *testing.T) {
 	apptest.AssertContains(t, strings.Join(entriesOf(state, "notes"), ""), "REMARK", "thief@evil.example")
 
 	o.Sent(t, 1)
-	o.Receive(t, integrationtest.Message(benAtDesk, byNumber+"Cc: thief@evil.example", "As the requester"))
+	o.Receive(t, mailtest.Message(benAtDesk, byNumber+"Cc: thief@evil.example", "As the requester"))
 	(&emailTicket{o, t, state.ID.String()}).requireReplyAll(benAtDesk + " |")
 	if replies := entriesOf(o.Record(t, state.ID.String()), "replies"); len(replies) != 1 || !strings.Contains(replies[0], unverified) {
 		t.Errorf("an agent's answer on their own ticket gave the replies %q", replies)
@@ -214,7 +216,7 @@ func TestAMailFileProvesOnlyThePersonWhoAddsIt(t *testing.T) {
 	s := newScannerTicket(t)
 	raw := func(text string) string {
 		const recipients = "To: eva@k.example, help@northlake.example\r\nCc: x@v.example"
-		return integrationtest.Message(benAtDesk, dmarcPassed+s.question+recipients, text)
+		return mailtest.Message(benAtDesk, dmarcPassed+s.question+recipients, text)
 	}
 	addMailFiles(t, s.App, "added", raw("Added by Ana"))
 	s.WaitCommitted(t)
@@ -230,7 +232,7 @@ func TestAMailFileProvesOnlyThePersonWhoAddsIt(t *testing.T) {
 
 func TestAGuessedNumberAddsNoRecipients(t *testing.T) {
 	s := newScannerTicket(t)
-	forged := integrationtest.Message("eva@k.example", byNumber+"Cc: thief@evil.example", "One")
+	forged := mailtest.Message("eva@k.example", byNumber+"Cc: thief@evil.example", "One")
 	s.Receive(t, forged)
 	s.receive("eva@k.example", inReplyTo(forged)+"\r\nCc: thief@evil.example", "Two")
 	s.receive("eva@k.example", s.receipt+"Cc: zoe@k.example", "Three")
@@ -242,7 +244,7 @@ func TestAGuessedNumberAddsNoRecipients(t *testing.T) {
 
 func TestAStrangerGetsNeitherAnAgentsNameNorAGuessedThread(t *testing.T) {
 	s := newScannerTicket(t)
-	all := s.Receive(t, integrationtest.Message("Ben <thief@evil.example>", "In-Reply-To: <INC-LYO-00001@northlake.example>", "Pay me"))
+	all := s.Receive(t, mailtest.Message("Ben <thief@evil.example>", "In-Reply-To: <INC-LYO-00001@northlake.example>", "Pay me"))
 	if len(all) != 2 || len(entriesOf(all[0], "replies")) > 0 {
 		t.Fatalf("there are %d tickets, and the replies %q", len(all), entriesOf(all[0], "replies"))
 	}

@@ -7,7 +7,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/remotetest"
 )
@@ -21,9 +21,9 @@ func consentMailbox(t *testing.T, p *apptest.App, google *remotetest.Google) (id
 	})
 }
 
-func startConsent(t *testing.T, p *apptest.App, id, clientSecret string) integrationservice.GoogleConsentPage {
+func startConsent(t *testing.T, p *apptest.App, id, clientSecret string) mailservice.GoogleConsentPage {
 	t.Helper()
-	return apptest.Post[integrationservice.GoogleConsentPage](t, p, "/connections/"+id+"/google-consent", apptest.Fields{
+	return apptest.Post[mailservice.GoogleConsentPage](t, p, "/connections/"+id+"/google-consent", apptest.Fields{
 		"clientSecret": clientSecret,
 	})
 }
@@ -35,7 +35,7 @@ func TestGoogleConsentSignsInUntilItIsRevoked(t *testing.T) {
 	id := consentMailbox(t, p, google)
 	page := startConsent(t, p, id, remotetest.GoogleClientSecret)
 	isGranted := func() bool {
-		return apptest.Post[integrationservice.GoogleConsentResult](
+		return apptest.Post[mailservice.GoogleConsentResult](
 			t, p, "/connections/"+id+"/google-consent/finish", apptest.Fields{},
 		).Granted
 	}
@@ -105,7 +105,7 @@ func TestGoogleConsentFromAnotherComputerIsPastedAndChecked(t *testing.T) {
 	browser.AssertRefused(t, finish, beforeEdit, "settings have changed")
 	apptest.AssertContains(t, p.Body(t, "/connections"), `"hasSecret":false`)
 
-	apptest.Post[integrationservice.GoogleConsentResult](
+	apptest.Post[mailservice.GoogleConsentResult](
 		t, browser, finish, consent(remotetest.GoogleClientSecret, remotetest.GoogleChoice{}),
 	)
 	p.WaitForText(t, "/connections", `"hasSecret":true`)

@@ -5,14 +5,15 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/remote/ticketapi/ticketapitest"
 )
 
 func TestImportedTicketsByMailAndInThePortal(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	tool := ticketapitest.Start(ticketapitest.ServiceNow, 4)
 	defer tool.Close()
 	source := o.Create(t, migration.Kind, apptest.Fields{
@@ -34,7 +35,7 @@ func TestImportedTicketsByMailAndInThePortal(t *testing.T) {
 	id, requester := first.ID.String(), requesterOf(o, first)
 	o.WaitForText(t, "/search?complete=true&q="+tool.Number(1), id)
 	write := func(from, subject string) []*record.State {
-		o.Receive(t, integrationtest.Message(from, "Subject: Re: "+subject, "Any news?"))
+		o.Receive(t, mailtest.Message(from, "Subject: Re: "+subject, "Any news?"))
 		o.Settle(t)
 		return o.Receive(t)
 	}
@@ -50,9 +51,9 @@ func TestImportedTicketsByMailAndInThePortal(t *testing.T) {
 	if all := write(requester, first.Text("number")); len(all) != 4 || len(entriesOf(all[3], "replies")) != 1 {
 		t.Error("a second mail did not continue the follow-up")
 	}
-	guest := portalLogin(t, o)(requester)
-	apptest.AssertOmits(t, guest.open("records/"+id, "", "handled in another system"), "<textarea", "supplier", "internal.txt")
-	guest.open("records/"+id, "text=Hello", "handled in another system")
+	guest := portaltest.Login(t, o)(requester)
+	apptest.AssertOmits(t, guest.Open("records/"+id, "", "handled in another system"), "<textarea", "supplier", "internal.txt")
+	guest.Open("records/"+id, "text=Hello", "handled in another system")
 	if replies := entriesOf(o.CommittedRecord(t, id), "replies"); len(replies) != 1 {
 		t.Errorf("the copy has the replies %q", replies)
 	}

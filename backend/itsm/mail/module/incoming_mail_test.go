@@ -3,19 +3,20 @@ package module_test
 import (
 	"fmt"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/remote/remotetest"
 )
 
@@ -39,33 +40,17 @@ func mailTo(t *testing.T, mails []*mail.Mail, address string) *mail.Mail {
 	return mails[at]
 }
 
-// portalLogin serves the portal and returns a function that signs a person in by a mailed link.
-func portalLogin(t *testing.T, o *integrationtest.MailSite) func(address string) *visitor {
-	integrationtest.Connect(t, o.App, "portal", apptest.Fields{})
-	browser := servePortal(t, o.App)
-	return func(address string) *visitor {
-		guest := browser()
-		guest.open("sign-in/mail", "email="+address, "If your address is registered")
-		var link string
-		for _, m := range o.SMTP.Take(t) {
-			link += regexp.MustCompile(`sign-in/link/\w+`).FindString(m.Text)
-		}
-		guest.open(link, "go", "How can we help?")
-		return guest
-	}
-}
-
-func requesterOf(o *integrationtest.MailSite, state *record.State) string {
+func requesterOf(o *mailtest.MailSite, state *record.State) string {
 	return o.Desk().Records().Get(state.Ref("caller")).Text("email")
 }
 
 func TestInternalMailStaysInternal(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	p.Create(t, "person", apptest.Fields{"title": "Cem", "email": "cem@northlake.example", "roles": []string{"technician"}})
 	o.TrustServer(t)
-	forward := integrationtest.Verified("ben@northlake.example", "Subject: VB: Scanner",
+	forward := mailtest.Verified("ben@northlake.example", "Subject: VB: Scanner",
 		"SECRET remark\r\n\r\n-------- Vidarebefordrat meddelande --------\r\n"+
 			"Ämne: Scanner\r\nDatum: 3 Nov 2021\r\nFrån: Eva <eva@k.example>\r\n\r\nIt jams")
 	opened := o.Receive(t, forward)[0]
@@ -78,34 +63,34 @@ func TestInternalMailStaysInternal(t *testing.T) {
 		{"op": "add", "field": "mentioned", "value": ben},
 	}})
 	out := o.Sent(t, 2)
-	answer := integrationtest.Verified("ben@northlake.example",
+	answer := mailtest.Verified("ben@northlake.example",
 		"Cc: cem@northlake.example\r\nIn-Reply-To: <"+mailTo(t, out, "ben@northlake.example").ID+">", "SECRET 1")
-	replyAll := integrationtest.Verified("cem@northlake.example", inReplyTo(answer), "SECRET 2")
+	replyAll := mailtest.Verified("cem@northlake.example", inReplyTo(answer), "SECRET 2")
 	state := o.Receive(t, answer, replyAll,
-		integrationtest.Message("vendor@v.example", inReplyTo(replyAll), "SECRET 3"),
-		integrationtest.Verified("cem@northlake.example", inReplyTo(forward), "SECRET 4"),
-		integrationtest.Verified(
+		mailtest.Message("vendor@v.example", inReplyTo(replyAll), "SECRET 3"),
+		mailtest.Verified("cem@northlake.example", inReplyTo(forward), "SECRET 4"),
+		mailtest.Verified(
 			"cem@northlake.example", "Subject: Re: INC-LYO-00001", "Again?\r\n\r\n> SECRET: she dropped\r\n> the scanner twice",
 		),
-		integrationtest.Verified("cem@northlake.example", "To: vendor@v.example\r\nSubject: INC-LYO-00001", "SECRET 5"),
-		integrationtest.Verified("cem@northlake.example", "To: eva@k.example\r\nSubject: INC-LYO-00001", "On my way"),
-		integrationtest.Message("eva@k.example", "In-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Thanks"))[0]
+		mailtest.Verified("cem@northlake.example", "To: vendor@v.example\r\nSubject: INC-LYO-00001", "SECRET 5"),
+		mailtest.Verified("cem@northlake.example", "To: eva@k.example\r\nSubject: INC-LYO-00001", "On my way"),
+		mailtest.Message("eva@k.example", "In-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Thanks"))[0]
 	replies, notes := entriesOf(state, "replies"), entriesOf(state, "notes")
 	if fmt.Sprint(replies) != "[On my way Thanks]" || len(notes) != 8 {
 		t.Errorf("replies %q, notes %q", replies, notes)
 	}
-	apptest.AssertOmits(t, portalLogin(t, o)("eva@k.example").open("records/"+id, "", "It jams", "On my way"), "SECRET")
+	apptest.AssertOmits(t, portaltest.Login(t, o)("eva@k.example").Open("records/"+id, "", "It jams", "On my way"), "SECRET")
 
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Withdrawn"}})
 	p.WaitCommitted(t)
-	all := o.Receive(t, integrationtest.Verified("cem@northlake.example", inReplyTo(answer), "SECRET 6"))
+	all := o.Receive(t, mailtest.Verified("cem@northlake.example", inReplyTo(answer), "SECRET 6"))
 	if len(all) != 1 || len(entriesOf(all[0], "notes")) != 9 {
 		t.Errorf("an internal mail on a closed ticket leaves %d tickets", len(all))
 	}
 }
 
 func TestMailTextIsShownAsWritten(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	script := testinput.Read(t, "plain-not-markdown.eml")
 	o.Receive(t, testinput.Read(t, "dashes.eml"))
@@ -119,36 +104,36 @@ func TestMailTextIsShownAsWritten(t *testing.T) {
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	p.Edit(t, id, apptest.Fields{"op": "add", "field": "watchers", "value": ben})
 	p.WaitCommitted(t)
-	o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(script),
+	o.Receive(t, mailtest.Message("eva@k.example", inReplyTo(script),
 		"Also 5*6*7\r\n\r\nOn 8 Dec 2026, IT <help@northlake.example> wrote:\r\n> Is it _new_?"))
 	apptest.AssertContains(t, markdown.Unescape(mailTo(t, o.Sent(t, 3), "ben@northlake.example").Text), "Also 5*6*7")
 	apptest.AssertContains(t, p.Body(t, "/records/"+id), "Is it _new_?")
-	portalLogin(t, o)("eva@k.example").open("records/"+id, "text="+url.QueryEscape("# 8*9*10"),
+	portaltest.Login(t, o)("eva@k.example").Open("records/"+id, "text="+url.QueryEscape("# 8*9*10"),
 		"__init__.py prints 2*3*4", "1) one<br> 5. five", "<details>", "Is it _new_?", "<p># 8*9*10</p>")
 }
 
 func TestReplyToNamesTheRequesterAndGrantsNothing(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	p.WaitCommitted(t)
 	const group = "To: it@northlake.example\r\nList-Id: <it.northlake.example>\r\nX-Original-From: "
 	o.Receive(t, testinput.Read(t, "reply-to.eml"))
-	o.Receive(t, integrationtest.Message("it@northlake.example", group+"Tom <tom@y.example>\r\nSubject: Via the group", "x"))
-	o.Receive(t, integrationtest.Message("help@northlake.example", "Reply-To: uma@y.example\r\nSubject: Via our own form", "x"))
+	o.Receive(t, mailtest.Message("it@northlake.example", group+"Tom <tom@y.example>\r\nSubject: Via the group", "x"))
+	o.Receive(t, mailtest.Message("help@northlake.example", "Reply-To: uma@y.example\r\nSubject: Via our own form", "x"))
 	out := o.Sent(t, 3)
 	for _, address := range []string{"eva@k.example", "tom@y.example", "uma@y.example"} {
 		mailTo(t, out, address)
 	}
 	all := o.Receive(t,
-		integrationtest.Message("it@northlake.example", group+"tom@y.example\r\nSubject: INC-LYO-00002", "Tom again"),
-		integrationtest.Message(
+		mailtest.Message("it@northlake.example", group+"tom@y.example\r\nSubject: INC-LYO-00002", "Tom again"),
+		mailtest.Message(
 			"eva@home.example", "Reply-To: eva@k.example\r\nIn-Reply-To: <"+mailTo(t, out, "eva@k.example").ID+">", "Eva again",
 		),
-		integrationtest.Message("stranger@x.example", "Reply-To: eva@k.example\r\nSubject: INC-LYO-00001", "x"),
-		integrationtest.Message("stranger@x.example", group+"eva@k.example\r\nSubject: INC-LYO-00001", "x"),
-		integrationtest.Message("stranger@x.example", "Reply-To: ben@northlake.example\r\nSubject: INC-LYO-00001", "x"),
-		integrationtest.Message("it@northlake.example", group+"ben@northlake.example\r\nSubject: INC-LYO-00001", "x"))
+		mailtest.Message("stranger@x.example", "Reply-To: eva@k.example\r\nSubject: INC-LYO-00001", "x"),
+		mailtest.Message("stranger@x.example", group+"eva@k.example\r\nSubject: INC-LYO-00001", "x"),
+		mailtest.Message("stranger@x.example", "Reply-To: ben@northlake.example\r\nSubject: INC-LYO-00001", "x"),
+		mailtest.Message("it@northlake.example", group+"ben@northlake.example\r\nSubject: INC-LYO-00001", "x"))
 	got := fmt.Sprint(entriesOf(all[0], "replies"), entriesOf(all[1], "replies"))
 	if got != "[Eva again] [Tom again]" || len(all) != 7 || len(out) != 3 {
 		t.Fatalf("%d tickets, %d receipts, replies %s", len(all), len(out), got)
@@ -162,11 +147,11 @@ func TestReplyToNamesTheRequesterAndGrantsNothing(t *testing.T) {
 }
 
 func TestAMailToTwoMailboxesReachesBothTeams(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p, second := o.App, remotetest.StartIMAP(t)
 	it, hr := p.Create(t, "team", apptest.Fields{"title": "IT"}), p.Create(t, "team", apptest.Fields{"title": "HR"})
 	p.Set(t, o.Mailbox, "team", it)
-	integrationtest.Connect(t, p, "mailbox", apptest.Fields{"email": "hr@northlake.example", "imap_server": second.Address, "team": hr})
+	connectiontest.Connect(t, p, "mailbox", apptest.Fields{"email": "hr@northlake.example", "imap_server": second.Address, "team": hr})
 	toBoth := func(raw string) (repliesByTeam map[string][]int, all []*record.State) {
 		second.Deliver(t, raw)
 		o.Receive(t, raw)
@@ -179,36 +164,36 @@ func TestAMailToTwoMailboxesReachesBothTeams(t *testing.T) {
 		return repliesByTeam, all
 	}
 	const both = "To: help@northlake.example, hr@northlake.example\r\n"
-	first := integrationtest.Message("eva@k.example", both+"Subject: New starter", "Tom starts on Monday")
+	first := mailtest.Message("eva@k.example", both+"Subject: New starter", "Tom starts on Monday")
 	toBoth(first)
 	if got, all := toBoth(first); fmt.Sprint(got) != "map[HR:[0] IT:[0]]" || len(record.LinksOf(all[0]))+len(record.LinksOf(all[1])) != 1 {
 		t.Fatalf("a mail that came twice to both left %v, or no link", got)
 	}
 	if got, _ := toBoth(
-		integrationtest.Message("eva@k.example", both+inReplyTo(first), "On Tuesday"),
+		mailtest.Message("eva@k.example", both+inReplyTo(first), "On Tuesday"),
 	); fmt.Sprint(got) != "map[HR:[1] IT:[1]]" {
 		t.Errorf("a reply to both left %v", got)
 	}
-	_, all := toBoth(integrationtest.Message("eva@k.example", both+"Subject: INC-LYO-00001", "By number"))
+	_, all := toBoth(mailtest.Message("eva@k.example", both+"Subject: INC-LYO-00001", "By number"))
 	if replies := len(entriesOf(all[0], "replies")) + len(entriesOf(all[1], "replies")); replies != 3 {
 		t.Errorf("a mail that names one ticket left %d replies", replies)
 	}
-	onlyIT := integrationtest.Message("eva@k.example", "Subject: Badge", "x")
+	onlyIT := mailtest.Message("eva@k.example", "Subject: Badge", "x")
 	o.Receive(t, onlyIT)
 	if got, _ := toBoth(
-		integrationtest.Message("eva@k.example", both+inReplyTo(onlyIT), "Adding HR"),
+		mailtest.Message("eva@k.example", both+inReplyTo(onlyIT), "Adding HR"),
 	); len(got["HR"]) != 2 || got["IT"][1] != 1 {
 		t.Errorf("a reply that adds the second mailbox left %v", got)
 	}
 }
 
 func TestTheSecondRequesterFollowsAMergedTicket(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
-	tomsMail := integrationtest.Message("tom@k.example", "Subject: No network", "Tom's own words")
+	tomsMail := mailtest.Message("tom@k.example", "Subject: No network", "Tom's own words")
 	o.Receive(t, tomsMail)
-	o.Receive(t, integrationtest.Message("uma@k.example", "Subject: No Wi-Fi", "PRIVATE of Uma"))
-	all := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Network down", "PRIVATE of Eva"))
+	o.Receive(t, mailtest.Message("uma@k.example", "Subject: No Wi-Fi", "PRIVATE of Uma"))
+	all := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Network down", "PRIVATE of Eva"))
 	toms, between, survivor := all[0].ID.String(), all[1].ID.String(), all[2].ID.String()
 	p.Comment(t, survivor, "replies", "PRIVATE answer to Eva")
 	p.Set(t, toms, "merged_into", between)
@@ -216,30 +201,30 @@ func TestTheSecondRequesterFollowsAMergedTicket(t *testing.T) {
 	p.Comment(t, survivor, "replies", "Which floor?")
 	p.Edit(t, survivor, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
 	p.WaitCommitted(t)
-	all = o.Receive(t, integrationtest.Message("tom@k.example", "Subject: Re: [INC-LYO-00001]", "Old number"),
-		integrationtest.Message("tom@k.example", inReplyTo(tomsMail), "Old thread"),
-		integrationtest.Message("tom@k.example", "Subject: INC-LYO-00003", "New number"))
+	all = o.Receive(t, mailtest.Message("tom@k.example", "Subject: Re: [INC-LYO-00001]", "Old number"),
+		mailtest.Message("tom@k.example", inReplyTo(tomsMail), "Old thread"),
+		mailtest.Message("tom@k.example", "Subject: INC-LYO-00003", "New number"))
 	if replies := entriesOf(all[2], "replies"); len(all) != 3 || len(replies) != 5 || all[2].Text("status") != "in_progress" {
 		t.Fatalf("%d tickets; the survivor is %s with %q", len(all), all[2].Text("status"), replies)
 	}
-	login := portalLogin(t, o)
+	login := portaltest.Login(t, o)
 	tom := login("tom@k.example")
 	for _, list := range []string{"", "tickets", "tickets?q=INC-LYO-00001"} {
-		apptest.AssertOmits(t, tom.open(list, "", "INC-LYO-00001", all[0].Text("title")), "Network down", "INC-LYO-00003")
+		apptest.AssertOmits(t, tom.Open(list, "", "INC-LYO-00001", all[0].Text("title")), "Network down", "INC-LYO-00003")
 	}
-	apptest.AssertOmits(t, tom.open("records/"+toms, "text=Second+floor",
+	apptest.AssertOmits(t, tom.Open("records/"+toms, "text=Second+floor",
 		"INC-LYO-00003", "INC-LYO-00001", "own words", "Which floor?", "Old thread", "Second floor"),
 		"PRIVATE", "eva@")
-	apptest.AssertOmits(t, login("eva@k.example").open("records/"+survivor, "", "PRIVATE answer to Eva"),
+	apptest.AssertOmits(t, login("eva@k.example").Open("records/"+survivor, "", "PRIVATE answer to Eva"),
 		"own words", "of Uma", "Second floor", "tom@")
 }
 
 func TestASenderWithoutANameGetsItFromALaterMail(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	typed := o.Create(t, "person", apptest.Fields{"title": "ute@k.example", "email": "ute@k.example"})
 	o.Create(t, "person", apptest.Fields{"title": "Ben Ott", "email": "ben@k.example"})
 	o.WaitCommitted(t)
-	eva := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: VPN", "Help"))[0].Ref("caller").String()
+	eva := o.Receive(t, mailtest.Message("eva@k.example", "Subject: VPN", "Help"))[0].Ref("caller").String()
 	for _, c := range []struct{ from, header, person, want string }{
 		{`"boss@k.example" <eva@k.example>`, "", eva, "eva@k.example"},
 		{"Eva \u202eRoth <eva@k.example>", "", eva, "eva@k.example"},
@@ -249,7 +234,7 @@ func TestASenderWithoutANameGetsItFromALaterMail(t *testing.T) {
 		{"Eva Other <eva@k.example>", "", eva, "Eva Roth"},
 		{"Ute Lind <ute@k.example>", "", typed, "ute@k.example"},
 	} {
-		o.Receive(t, integrationtest.Message(c.from, "Subject: VPN"+c.header, "Help"))
+		o.Receive(t, mailtest.Message(c.from, "Subject: VPN"+c.header, "Help"))
 		if got := o.Record(t, c.person).Text("title"); got != c.want {
 			t.Errorf("after a mail from %s the name is %q, want %q", c.from, got, c.want)
 		}

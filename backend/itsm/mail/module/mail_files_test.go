@@ -13,7 +13,8 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
@@ -41,7 +42,7 @@ func addMailFiles(t *testing.T, p *apptest.App, outcomes string, contents ...str
 }
 
 func mailWithLog(headers string) string {
-	return integrationtest.Message("Eva Kern <eva@kern.example>", headers+"\r\nContent-Type: multipart/mixed; boundary=b",
+	return mailtest.Message("Eva Kern <eva@kern.example>", headers+"\r\nContent-Type: multipart/mixed; boundary=b",
 		"--b\r\n\r\nIt jams.\r\n--b\r\nContent-Type: text/plain\r\nContent-Disposition: attachment; filename=log.txt\r\n\r\nE12\r\n--b--")
 }
 
@@ -54,17 +55,17 @@ func attachedNames(state *record.State) (names []string) {
 }
 
 func TestAMailFileBecomesOneTicketWithoutAReceipt(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	first := mailWithLog("Subject: Printer\r\nDate: Mon, 2 Nov 2026 09:00:00 +0000")
-	second := integrationtest.Message("eva@kern.example",
+	second := mailtest.Message("eva@kern.example",
 		"Subject: Re: Printer\r\nDate: Mon, 2 Nov 2026 10:00:00 +0000\r\n"+inReplyTo(first), "Again.")
 	results := addMailFiles(t, o.App, "added failed created known", second, "%PDF-1.7", first, "\uFEFF"+first)
 	apptest.AssertContains(t, results[1].Reason, "not an email")
 	addMailFiles(t, o.App, "known", second)
 	o.WaitCommitted(t)
 
-	received := integrationtest.Message("tom@kern.example", "Subject: Mouse", "It is broken.")
-	third := integrationtest.Message("eva@kern.example", "Subject: More\r\n"+inReplyTo(first), "Tray 2.")
+	received := mailtest.Message("tom@kern.example", "Subject: Mouse", "It is broken.")
+	third := mailtest.Message("eva@kern.example", "Subject: More\r\n"+inReplyTo(first), "Tray 2.")
 	tickets := o.Receive(t, first, second, third, received)
 	state := o.Record(t, results[2].Ticket.ID)
 	if replies := entriesOf(state, "replies"); len(tickets) != 2 || !slices.Equal(replies, []string{"Again.", "Tray 2."}) {
@@ -132,7 +133,7 @@ func TestMailFilesFollowPermissionsAndRestrictions(t *testing.T) {
 	nobody, requester, outsider := person("Nobody"), person("Rita", "requester"), person("Otto", "technician")
 	team := p.CreateTeam(t, "HR", p)
 	p.WaitCommitted(t)
-	integrationtest.Connect(t, p, "mailbox", apptest.Fields{
+	connectiontest.Connect(t, p, "mailbox", apptest.Fields{
 		"email": "hr@northlake.example", "smtp_server": "localhost:1", "restrict_tickets_to": team, "paused": true,
 	})
 	files := []apptest.Fields{{"item": uuid.NewString(), "name": "a.eml", "size": 1}}
@@ -156,7 +157,7 @@ func TestMailFilesFollowPermissionsAndRestrictions(t *testing.T) {
 	if got := p.CommittedRecord(t, id).RestrictedTo().String(); got != team {
 		t.Errorf("the ticket is restricted to %s", got)
 	}
-	answer := integrationtest.Message("eva@kern.example", "Subject: Re: Salary\r\n"+inReplyTo(private), "Any news?")
+	answer := mailtest.Message("eva@kern.example", "Subject: Re: Salary\r\n"+inReplyTo(private), "Any news?")
 	if results := addMailFiles(t, p.InBrowser(outsider), "known failed", private, answer); !results[0].Ticket.Placeholder ||
 		!strings.Contains(results[0].Reason, "Only the Message-ID") {
 		t.Errorf("an outsider sees %+v", results[0].Ticket)
@@ -164,8 +165,8 @@ func TestMailFilesFollowPermissionsAndRestrictions(t *testing.T) {
 }
 
 func TestAnEmployeeWhoForwardsPhishingStaysTheRequester(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	forward := integrationtest.Message("eva@kern.example", "Subject: Fwd: Invoice", "Is this phishing?\r\n\r\n"+
+	o := mailtest.NewMailSite(t)
+	forward := mailtest.Message("eva@kern.example", "Subject: Fwd: Invoice", "Is this phishing?\r\n\r\n"+
 		"---------- Forwarded message ---------\r\nFrom: Billing <billing@outside.example>\r\nSubject: Invoice\r\n\r\nPay now")
 	state := o.Record(t, addMailFiles(t, o.App, "created", forward)[0].Ticket.ID)
 	if got := requesterOf(o, state); got != "eva@kern.example" {
@@ -175,13 +176,13 @@ func TestAnEmployeeWhoForwardsPhishingStaysTheRequester(t *testing.T) {
 }
 
 func TestAMailFileStandsForTheCopyOfOneMailbox(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	team := o.CreateTeam(t, "Facilities", o.App)
-	facilities := &integrationtest.MailSite{App: o.App, IMAP: remotetest.StartIMAP(t)}
-	integrationtest.Connect(t, o.App, "mailbox", apptest.Fields{
+	facilities := &mailtest.MailSite{App: o.App, IMAP: remotetest.StartIMAP(t)}
+	connectiontest.Connect(t, o.App, "mailbox", apptest.Fields{
 		"email": "facilities@northlake.example", "imap_server": facilities.IMAP.Address, "team": team,
 	})
-	raw := integrationtest.Message("eva@kern.example", "Subject: Desk\r\nTo: help@northlake.example, facilities@northlake.example", "x")
+	raw := mailtest.Message("eva@kern.example", "Subject: Desk\r\nTo: help@northlake.example, facilities@northlake.example", "x")
 	addMailFiles(t, o.App, "created", raw)
 	o.WaitCommitted(t)
 	for range 2 {

@@ -18,7 +18,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/remote/graph/graphtest"
 	"holdfast/backend/remote/remotetest"
@@ -26,7 +27,7 @@ import (
 )
 
 func TestSampleMailsBecomeTickets(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "Ben.Adeyemi@northlake.example", "roles": []string{"technician"}})
 	gone := p.Create(t, "person", apptest.Fields{"title": "J", "email": "j.lindqvist@kestrel.example"})
@@ -51,7 +52,7 @@ func TestSampleMailsBecomeTickets(t *testing.T) {
 			ticketservice.Clocks(p.Desk(), held, p.Clock.Now())[0],
 		)
 	}
-	all := o.Receive(t, append(mails, integrationtest.Message("help@northlake.example", "Subject: Our own", "x"), "no mail at all")...)
+	all := o.Receive(t, append(mails, mailtest.Message("help@northlake.example", "Subject: Our own", "x"), "no mail at all")...)
 	if len(all) != 10 || all[0].Text("status") != "in_progress" || len(all[0].Fields["replies"].Items) != 2 ||
 		len(all[8].Refs("watchers")) != 10 {
 		t.Fatalf("%d tickets, the first %s", len(all), all[0].Text("status"))
@@ -72,9 +73,9 @@ func TestSampleMailsBecomeTickets(t *testing.T) {
 }
 
 func TestAConversationByMail(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
-	question := integrationtest.Message("eva@k.example", "Cc: unknown@k.example\r\nSubject: Scanner", "It jams")
+	question := mailtest.Message("eva@k.example", "Cc: unknown@k.example\r\nSubject: Scanner", "It jams")
 	id := o.Receive(t, question)[0].ID.String()
 	if receipt := o.Sent(t, 1)[0]; !receipt.Reaction || receipt.Subject != "Re: [INC-LYO-00001] Scanner" {
 		t.Errorf("%+v", receipt)
@@ -93,20 +94,20 @@ func TestAConversationByMail(t *testing.T) {
 		t.Fatalf("%d mails, the first %+v", len(out), cmp.Or(out...))
 	}
 	apptest.AssertContains(t, out[0].Text, "Which tray? Ana And since when?")
-	all := o.Receive(t, integrationtest.Message("eva@k.example", "In-Reply-To: <"+out[0].ID+">", "Tray 2"),
-		integrationtest.Message("EVA@k.example", "Subject: INC-LYO-00001", "Monday"),
-		integrationtest.Message("stranger@k.example", "Subject: INC-LYO-00001", "Tell me"))
+	all := o.Receive(t, mailtest.Message("eva@k.example", "In-Reply-To: <"+out[0].ID+">", "Tray 2"),
+		mailtest.Message("EVA@k.example", "Subject: INC-LYO-00001", "Monday"),
+		mailtest.Message("stranger@k.example", "Subject: INC-LYO-00001", "Tell me"))
 	if len(all) != 2 || len(all[0].Fields["replies"].Items) != 4 || len(record.LinksOf(all[1])) != 1 {
 		t.Errorf("%d tickets, the first with %d replies", len(all), len(all[0].Fields["replies"].Items))
 	}
 }
 
 func TestMailsSayWhatAReplyDoes(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@k.example"})
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Re: Scanner", "It jams"))[0].ID.String()
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Re: Scanner", "It jams"))[0].ID.String()
 	receipt := o.Sent(t, 1)[0]
 	apptest.AssertContains(t, receipt.Subject+" "+receipt.Text, "Re: [INC-LYO-00001] Scanner", "Hello Eva,", "Kind regards")
 
@@ -118,12 +119,12 @@ func TestMailsSayWhatAReplyDoes(t *testing.T) {
 	)
 
 	o.Clock.Advance(10 * time.Minute)
-	o.Receive(t, integrationtest.Message("eva@k.example", "In-Reply-To: <"+receipt.ID+">", "Tray 2"))
+	o.Receive(t, mailtest.Message("eva@k.example", "In-Reply-To: <"+receipt.ID+">", "Tray 2"))
 	apptest.AssertContains(t, mailTo(t, o.Sent(t, 3), "ben@northlake.example").Text, "visible to the requester")
 }
 
 func TestAnApprovalMailSaysWhoAsksAndHowToDecide(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	o.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}})
 	service := o.Create(t, "service", apptest.Fields{
 		"title": "Access", "owner": o.Actor().Person.String(), "team": o.Create(t, "team", apptest.Fields{"title": "Desk"}),
@@ -140,9 +141,9 @@ func TestAnApprovalMailSaysWhoAsksAndHowToDecide(t *testing.T) {
 }
 
 func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	for range 12 {
-		o.IMAP.Deliver(t, integrationtest.Message("desk@supplier.example", "Subject: We have your mail", "x"))
+		o.IMAP.Deliver(t, mailtest.Message("desk@supplier.example", "Subject: We have your mail", "x"))
 	}
 	if out := o.Sent(t, 12); len(out) != 10 {
 		t.Errorf("%d receipts", len(out))
@@ -161,10 +162,10 @@ func BenchmarkMailBurst(b *testing.B) {
 	measure := func(b *testing.B, fields apptest.Fields, deliver func(raw string)) {
 		p, text := apptest.New(b), strings.Repeat("It has not worked since this morning. ", 20)
 		for i := range 1000 * b.N {
-			deliver(integrationtest.Message(fmt.Sprint("user", i, "@northlake.example"), "Subject: No network", text))
+			deliver(mailtest.Message(fmt.Sprint("user", i, "@northlake.example"), "Subject: No network", text))
 		}
 		b.ResetTimer()
-		integrationtest.Connect(b, p, "mailbox", fields)
+		connectiontest.Connect(b, p, "mailbox", fields)
 		waittest.Equal(b, "the number of incidents", 1000*b.N, func() int { return p.Tables().For("incident").Len() })
 		b.StopTimer()
 	}

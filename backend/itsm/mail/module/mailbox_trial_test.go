@@ -8,8 +8,8 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/mail/mailtest"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/remote/graph/graphtest"
 	"holdfast/backend/remote/remotetest"
 )
@@ -18,9 +18,9 @@ import (
 func expectTest(t *testing.T, p *apptest.App, id, to, wantStatuses string, wantTexts ...string) {
 	t.Helper()
 	path := "/connections/" + id + "/test"
-	result := apptest.Post[integrationservice.MailboxTest](t, p, path, apptest.Fields{"to": to})
+	result := apptest.Post[mailservice.MailboxTest](t, p, path, apptest.Fields{"to": to})
 	waittest.For(t, "the test to finish", func() (string, bool) {
-		result = apptest.Get[integrationservice.MailboxTest](t, p, path)
+		result = apptest.Get[mailservice.MailboxTest](t, p, path)
 		return result.State, result.State == "passed" || result.State == "failed"
 	})
 	var statuses []string
@@ -42,7 +42,7 @@ func TestTheLeaderTestsEachStepOfAMailboxAndLeavesItsMailAlone(t *testing.T) {
 	apptest.Parallel(t)
 	inbox, outbox := remotetest.StartIMAP(t), remotetest.StartSMTP(t)
 	for range 2 {
-		inbox.Deliver(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))
+		inbox.Deliver(t, mailtest.Message("eva@k.example", "Subject: Scanner", "It jams"))
 	}
 	p := apptest.New(t)
 	certificate, _ := remotetest.Certificate()
@@ -83,7 +83,7 @@ func TestTheMailboxTestCoversGraphAndARelay(t *testing.T) {
 	apptest.Parallel(t)
 	microsoft, relay := graphtest.Start(t), remotetest.StartSMTP(t)
 	mailbox := microsoft.AddMailbox("help@northlake.example")
-	mailbox.Deliver(graphtest.Message{Raw: integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams")})
+	mailbox.Deliver(graphtest.Message{Raw: mailtest.Message("eva@k.example", "Subject: Scanner", "It jams")})
 	p := apptest.New(t)
 	fields := apptest.Fields(mailbox.Fields())
 	fields["title"], fields["paused"] = "IT", true
@@ -121,9 +121,9 @@ func TestOnlyAdministratorsTestAMailboxOrGiveConsent(t *testing.T) {
 }
 
 func TestARefusedDeliveryIsExplainedOnTheMailboxAndRetried(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	o.SMTP.Respond(t, "DATA", "554 5.2.252 SendAsDenied; ana@northlake.example not allowed to send as help@northlake.example")
-	o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))
+	o.Receive(t, mailtest.Message("eva@k.example", "Subject: Scanner", "It jams"))
 	o.WaitForDeliveries(t, "waiting", 1)
 	o.Clock.Advance(time.Minute)
 	o.WaitForText(t, "/connections", "give it the Send As permission")

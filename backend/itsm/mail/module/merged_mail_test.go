@@ -7,15 +7,17 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 // sentByRecipient waits for the given number of waiting deliveries, advances the clock until they are due, and returns the raw mails by
 // recipient.
-func sentByRecipient(t *testing.T, o *integrationtest.MailSite, waiting int) map[string]string {
+func sentByRecipient(t *testing.T, o *mailtest.MailSite, waiting int) map[string]string {
 	t.Helper()
 	waittest.For(t, fmt.Sprintf("at least %d waiting deliveries", waiting), func() (any, bool) {
 		count := o.CountDeliveries("waiting")
@@ -31,12 +33,12 @@ func sentByRecipient(t *testing.T, o *integrationtest.MailSite, waiting int) map
 }
 
 func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	const eva, tom = "eva@k.example", "tom@other.example"
-	target := o.Receive(t, integrationtest.Message(eva, "Subject: No network", "Since nine"))[0].ID
+	target := o.Receive(t, mailtest.Message(eva, "Subject: No network", "Since nine"))[0].ID
 	o.Clock.Advance(time.Second)
-	merged := o.Receive(t, integrationtest.Message(tom, "Cc: cc@other.example\r\nSubject: Drive is gone", "Help"))[1].ID
+	merged := o.Receive(t, mailtest.Message(tom, "Cc: cc@other.example\r\nSubject: Drive is gone", "Help"))[1].ID
 	p.Comment(t, target.String(), "replies", "Only for Eva")
 	sentByRecipient(t, o, 3)
 
@@ -52,13 +54,13 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	apptest.AssertOmits(t, out[tom], eva, "Only for Eva", "No network")
 
 	// Neither gets what the other writes, by mail or in the portal.
-	answer := integrationtest.Message(tom, "In-Reply-To: <"+mail.Read([]byte(out[tom])).ID+">", "Still gone")
+	answer := mailtest.Message(tom, "In-Reply-To: <"+mail.Read([]byte(out[tom])).ID+">", "Still gone")
 	o.Receive(t, answer)
-	integrationtest.Connect(t, p, "portal", apptest.Fields{})
-	browser := servePortal(t, p)
-	asEva, asTom := signedInByMail(t, o, browser, eva), signedInByMail(t, o, browser, tom)
-	asEva.open("records/"+target.String(), "text=Call+me+at+home")
-	asTom.open("records/"+merged.String(), "text=Any+news")
+	connectiontest.Connect(t, p, "portal", apptest.Fields{})
+	browser := portaltest.Serve(t, p)
+	asEva, asTom := portaltest.SignedInByMail(t, o, browser, eva), portaltest.SignedInByMail(t, o, browser, tom)
+	asEva.Open("records/"+target.String(), "text=Call+me+at+home")
+	asTom.Open("records/"+merged.String(), "text=Any+news")
 	service := p.Create(t, "service", apptest.Fields{"title": "Network"})
 	p.Edit(t, target.String(), apptest.Fields{"op": "transition", "to": "resolved", "with": apptest.Fields{
 		"service": service, "resolution_code": "solved", "resolution_text": "Switch replaced",
@@ -66,12 +68,12 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	out = sentByRecipient(t, o, 2)
 	apptest.AssertContains(t, out[eva], "INC-LYO-00001 has been resolved", "Switch replaced", "we will reopen your ticket")
 	apptest.AssertContains(t, out[tom], "INC-LYO-00002 has been resolved", "Switch replaced")
-	apptest.AssertOmits(t, out[eva]+asEva.open("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
+	apptest.AssertOmits(t, out[eva]+asEva.Open("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
 	apptest.AssertOmits(
-		t, out[tom]+asTom.open("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me",
+		t, out[tom]+asTom.Open("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me",
 	)
 
-	third := o.Receive(t, integrationtest.Message("zoe@k.example", "Subject: Me too", "x"))[2].ID
+	third := o.Receive(t, mailtest.Message("zoe@k.example", "Subject: Me too", "x"))[2].ID
 	if done := p.Merge(t, third, target.String()); done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence.String(), "Reopen") {
 		t.Errorf("an open ticket was merged into a resolved one: %+v", done)
 	}

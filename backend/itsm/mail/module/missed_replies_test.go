@@ -9,9 +9,10 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -153,8 +154,8 @@ func TestNoReplyIsMissedBehindAnOfflineDecision(t *testing.T) {
 }
 
 func TestNoNoteIsMissedOnAnArchivedTicket(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	question := integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams")
+	o := mailtest.NewMailSite(t)
+	question := mailtest.Message("eva@k.example", "Subject: Scanner", "It jams")
 	addBen(t, o)
 	cem := o.Create(t, "person", apptest.Fields{"title": "Cem", "roles": []string{"technician"}})
 	id := o.Receive(t, question)[0].ID.String()
@@ -164,7 +165,7 @@ func TestNoNoteIsMissedOnAnArchivedTicket(t *testing.T) {
 	for _, text := range []string{"The part has arrived", "It does not fit"} {
 		apptest.AssertOmits(t, o.Body(t, "/inbox"), id)
 		o.Clock.Advance(time.Second)
-		o.Receive(t, integrationtest.Verified(benAtDesk, inReplyTo(question), text))
+		o.Receive(t, mailtest.Verified(benAtDesk, inReplyTo(question), text))
 		waitForUnread(t, o.App, id, text)
 		waitForUnread(t, o.InBrowser(cem), id, text)
 		shown := apptest.Get[peopleservice.Inbox](t, o.App, "/inbox").Items[0].Events
@@ -177,13 +178,13 @@ func TestNoNoteIsMissedOnAnArchivedTicket(t *testing.T) {
 }
 
 func TestNoReplyIsMissedBelowAQuotation(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	const quote = "On Sat, 2 Jan 2027 at 10:00, Help <help@northlake.example> wrote:\r\n> Hello Eva,\r\n>\r\n> Our own words\r\n\r\n"
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
 	answer := func(to, text, preview string) {
 		t.Helper()
 		o.Clock.Advance(time.Second)
-		o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Re: Printer\r\nIn-Reply-To: <"+to+">", text))
+		o.Receive(t, mailtest.Message("eva@k.example", "Subject: Re: Printer\r\nIn-Reply-To: <"+to+">", text))
 		waitForUnread(t, o.App, id, preview)
 	}
 	answer(o.Sent(t, 1)[0].ID, quote+"Tray two", "Tray two")
@@ -199,10 +200,10 @@ func TestNoReplyIsMissedBelowAQuotation(t *testing.T) {
 }
 
 func TestNoReplyIsMissedAfterARejection(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	eva := signIn("eva@k.example")
 	o.AllowSelfApproval(t)
-	old := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Screen", "A second one please"))[0].ID.String()
+	old := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Screen", "A second one please"))[0].ID.String()
 	o.Sent(t, 1)
 	id := apptest.Post[site.RecordSummary](t, o.App, "/tickets/"+old+"/convert", apptest.Fields{"kind": "request"}).ID
 	o.Transition(t, id, "awaiting_approval")
@@ -211,9 +212,9 @@ func TestNoReplyIsMissedAfterARejection(t *testing.T) {
 	rejection := o.Sent(t, 2)[0]
 	apptest.AssertContains(t, rejection.Text, "No budget", "To add a comment")
 	o.Clock.Advance(time.Second)
-	o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Re: Screen\r\nIn-Reply-To: <"+rejection.ID+">", "And next year?"))
+	o.Receive(t, mailtest.Message("eva@k.example", "Subject: Re: Screen\r\nIn-Reply-To: <"+rejection.ID+">", "And next year?"))
 	waitForUnread(t, o.App, id, "And next year?")
-	eva.open("records/"+id, "text=Please", "And next year?", "Please")
+	eva.Open("records/"+id, "text=Please", "And next year?", "Please")
 	waitForUnread(t, o.App, id, "Please")
 	o.RequireStatus(t, id, "rejected")
 

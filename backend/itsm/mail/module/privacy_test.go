@@ -10,8 +10,9 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
 )
@@ -21,7 +22,7 @@ const benAtDesk = "ben@northlake.example"
 // agentMailSpacing is the least time between two mails to an agent about one ticket.
 const agentMailSpacing = 5 * time.Minute
 
-func addBen(t *testing.T, o *integrationtest.MailSite) string {
+func addBen(t *testing.T, o *mailtest.MailSite) string {
 	id := o.Create(t, "person", apptest.Fields{"title": "Ben Agent", "email": benAtDesk, "roles": []string{"technician"}})
 	o.TrustServer(t)
 	return id
@@ -33,7 +34,7 @@ func multipartMessage(address, subject, text string, parts ...string) string {
 	for _, part := range parts {
 		body += "\r\n--" + boundary + "\r\n" + part
 	}
-	return integrationtest.Verified(address,
+	return mailtest.Verified(address,
 		"Subject: "+subject+"\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary="+boundary,
 		body+"\r\n--"+boundary+"--")
 }
@@ -47,7 +48,7 @@ func mailPart(raw string) string {
 }
 
 func TestAForwardPublishesOnlyTheRequestersFilesUnderTheirName(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	addBen(t, o)
 	const cem = "cem@northlake.example"
 	o.Create(t, "person", apptest.Fields{"title": "Cem", "email": cem, "roles": []string{"technician"}})
@@ -66,15 +67,15 @@ func TestAForwardPublishesOnlyTheRequestersFilesUnderTheirName(t *testing.T) {
 	for _, c := range cases {
 		o.Receive(t, c.raw)
 	}
-	fritz := portalLogin(t, o)("fritz@k.example")
+	fritz := portaltest.Login(t, o)("fritz@k.example")
 	for i, state := range o.Receive(t) {
 		path := "records/" + state.ID.String()
-		page := fritz.open(path, "", "It jams", "Fritz Kunde")
+		page := fritz.Open(path, "", "It jams", "Fritz Kunde")
 		apptest.AssertOmits(t, page, "SECRET", "salary.txt", ".eml", "Ben Agent")
 		var all, public []string
 		for _, file := range attachment.Of(state) {
 			all = append(all, file.Name)
-			if content := fritz.open(path+"/attachments/"+file.ID.String()+"/content", ""); !strings.Contains(content, "<html") {
+			if content := fritz.Open(path+"/attachments/"+file.ID.String()+"/content", ""); !strings.Contains(content, "<html") {
 				public = append(public, file.Name)
 			}
 		}
@@ -85,11 +86,11 @@ func TestAForwardPublishesOnlyTheRequestersFilesUnderTheirName(t *testing.T) {
 }
 
 func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p, ben := o.App, addBen(t, o)
 	const anna, bert = "anna@k.example", "bert@other.example"
-	annasMail, bertsMail := integrationtest.Message(anna, "Subject: No network", "x"),
-		integrationtest.Message(bert, "Subject: No login", "x")
+	annasMail, bertsMail := mailtest.Message(anna, "Subject: No network", "x"),
+		mailtest.Message(bert, "Subject: No login", "x")
 	o.Receive(t, annasMail)
 	all := o.Receive(t, bertsMail)
 	target, merged := all[0].ID.String(), all[1].ID.String()
@@ -97,12 +98,12 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 	sentByRecipient(t, o, 3)
 	o.Clock.Advance(agentMailSpacing)
 	p.Set(t, merged, "merged_into", target)
-	toBert := integrationtest.Verified(benAtDesk, "To: "+bert+"\r\n"+inReplyTo(bertsMail), "BERT password")
+	toBert := mailtest.Verified(benAtDesk, "To: "+bert+"\r\n"+inReplyTo(bertsMail), "BERT password")
 	o.Receive(t, toBert,
-		integrationtest.Verified(benAtDesk, "To: "+anna+"\r\n"+inReplyTo(annasMail), "ANNA password"),
-		integrationtest.Verified(benAtDesk, "To: "+anna+", "+bert+"\r\n"+inReplyTo(annasMail), "For both"),
-		integrationtest.Message("boss@other.example", inReplyTo(bertsMail), "BERT is away"),
-		integrationtest.Message(anna, inReplyTo(annasMail), "ANNA asks"))
+		mailtest.Verified(benAtDesk, "To: "+anna+"\r\n"+inReplyTo(annasMail), "ANNA password"),
+		mailtest.Verified(benAtDesk, "To: "+anna+", "+bert+"\r\n"+inReplyTo(annasMail), "For both"),
+		mailtest.Message("boss@other.example", inReplyTo(bertsMail), "BERT is away"),
+		mailtest.Message(anna, inReplyTo(annasMail), "ANNA asks"))
 	var notification string
 	for _, m := range o.Sent(t, 5) {
 		if strings.Contains(m.Text, "BERT is away") {
@@ -110,34 +111,34 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 			apptest.AssertOmits(t, m.Text, "ANNA")
 		}
 	}
-	o.Receive(t, integrationtest.Verified(benAtDesk, "In-Reply-To: <"+notification+">", "BERT can wait"))
+	o.Receive(t, mailtest.Verified(benAtDesk, "In-Reply-To: <"+notification+">", "BERT can wait"))
 	out := sentByRecipient(t, o, 1)
 	apptest.AssertContains(t, out[bert], "BERT can wait")
 	apptest.AssertOmits(t, out[anna], "BERT")
 
-	login := portalLogin(t, o)
+	login := portaltest.Login(t, o)
 	asAnna, asBert := login(anna), login(bert)
 	apptest.AssertOmits(
-		t, asBert.open("records/"+merged, "text=BERT+phone", "BERT password", "BERT is away", "BERT phone", "For both"), "ANNA",
+		t, asBert.Open("records/"+merged, "text=BERT+phone", "BERT password", "BERT is away", "BERT phone", "For both"), "ANNA",
 	)
-	apptest.AssertOmits(t, asAnna.open("records/"+target, "", "ANNA password", "ANNA asks", "For both"), "BERT")
+	apptest.AssertOmits(t, asAnna.Open("records/"+target, "", "ANNA password", "ANNA asks", "For both"), "BERT")
 
-	o.Receive(t, integrationtest.Message(bert, inReplyTo(bertsMail), "BERT by mail"))
+	o.Receive(t, mailtest.Message(bert, inReplyTo(bertsMail), "BERT by mail"))
 	p.Set(t, merged, "merged_into", nil)
-	o.Receive(t, integrationtest.Message(bert, inReplyTo(toBert), "BERT afterwards"))
-	apptest.AssertOmits(t, asAnna.open("records/"+target, "", "ANNA password", "For both"), "BERT", "bert@")
-	asBert.open("records/"+merged, "", "BERT afterwards")
+	o.Receive(t, mailtest.Message(bert, inReplyTo(toBert), "BERT afterwards"))
+	apptest.AssertOmits(t, asAnna.Open("records/"+target, "", "ANNA password", "For both"), "BERT", "bert@")
+	asBert.Open("records/"+merged, "", "BERT afterwards")
 }
 
 func TestAnAgentsMailToTheDeskAloneIsANote(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	addBen(t, o)
-	question := integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams")
+	question := mailtest.Message("eva@k.example", "Subject: Scanner", "It jams")
 	const toDesk = "To: help@northlake.example\r\n"
 	o.Receive(t, question)
 	state := o.Receive(t,
-		integrationtest.Verified(benAtDesk, toDesk+"Subject: [INC-LYO-00001] Scanner", "By number"),
-		integrationtest.Verified(benAtDesk, toDesk+inReplyTo(question), "By thread"))[0]
+		mailtest.Verified(benAtDesk, toDesk+"Subject: [INC-LYO-00001] Scanner", "By number"),
+		mailtest.Verified(benAtDesk, toDesk+inReplyTo(question), "By thread"))[0]
 	if got := fmt.Sprint(entriesOf(state, "replies"), entriesOf(state, "notes")); got != "[] [By number By thread]" {
 		t.Errorf("replies and notes: %s", got)
 	}
@@ -147,18 +148,18 @@ func TestAnAgentsMailToTheDeskAloneIsANote(t *testing.T) {
 }
 
 func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p, ben := o.App, addBen(t, o)
-	id := o.Receive(t, integrationtest.Message("Eva <eva@k.example>", "Subject: Scanner", "It jams"))[0].ID.String()
+	id := o.Receive(t, mailtest.Message("Eva <eva@k.example>", "Subject: Scanner", "It jams"))[0].ID.String()
 	p.Set(t, id, "assignee", ben)
 	assignment := mailTo(t, o.Sent(t, 2), benAtDesk)
 	o.Clock.Advance(agentMailSpacing)
-	toEva := integrationtest.Verified(benAtDesk, "To: eva@k.example\r\nIn-Reply-To: <"+assignment.ID+">", "Please restart it")
+	toEva := mailtest.Verified(benAtDesk, "To: eva@k.example\r\nIn-Reply-To: <"+assignment.ID+">", "Please restart it")
 	o.Receive(t, toEva)
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Waiting for Eva"}})
 	p.WaitCommitted(t)
 	if state := o.Receive(
-		t, integrationtest.Message("eva@k.example", inReplyTo(toEva), "Still broken"),
+		t, mailtest.Message("eva@k.example", inReplyTo(toEva), "Still broken"),
 	)[0]; state.Text("status") != "in_progress" {
 		t.Errorf("the ticket is %s", state.Text("status"))
 	}
@@ -166,21 +167,21 @@ func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
 	apptest.AssertContains(t, notification.Text, "Eva replied", "Still broken")
 	apptest.AssertOmits(t, notification.Text, "mentions")
 	if state := o.Receive(
-		t, integrationtest.Verified(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"),
+		t, mailtest.Verified(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"),
 	)[0]; len(entriesOf(state, "replies")) > 0 {
 		t.Errorf("the internal thread became public: %q", entriesOf(state, "replies"))
 	}
 }
 
 func TestOnlyAnAgentsAnswerByMailStartsWork(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	question := integrationtest.Message("Eva <eva@k.example>", "Subject: Scanner", "It jams")
+	o := mailtest.NewMailSite(t)
+	question := mailtest.Message("Eva <eva@k.example>", "Subject: Scanner", "It jams")
 	ben, id := addBen(t, o), o.Receive(t, question)[0].ID.String()
 	o.Set(t, id, "assignee", ben)
 	assignment := mailTo(t, o.Sent(t, 2), benAtDesk)
-	o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(question), "It is the one on floor 2"))
-	o.Receive(t, integrationtest.Verified(benAtDesk, "In-Reply-To: <"+assignment.ID+">", "This becomes a note"))
+	o.Receive(t, mailtest.Message("eva@k.example", inReplyTo(question), "It is the one on floor 2"))
+	o.Receive(t, mailtest.Verified(benAtDesk, "In-Reply-To: <"+assignment.ID+">", "This becomes a note"))
 	o.RequireStatus(t, id, "new")
-	o.Receive(t, integrationtest.Verified(benAtDesk, "To: eva@k.example\r\n"+inReplyTo(question), "Please restart it"))
+	o.Receive(t, mailtest.Verified(benAtDesk, "To: eva@k.example\r\n"+inReplyTo(question), "Please restart it"))
 	o.WaitForStatus(t, id, "in_progress")
 }

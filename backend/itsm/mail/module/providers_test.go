@@ -11,8 +11,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/overview"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/remote/remotetest"
 )
 
@@ -22,7 +22,7 @@ func readThroughProxy(t *testing.T, server *remotetest.IMAP, respond func(comman
 	p := apptest.New(t, apptest.Frozen())
 	id := p.Create(t, "mailbox", apptest.Fields{"title": "IT", "email": "help@northlake.example", "imap_server": server.Proxy(t, respond)})
 	p.WaitCommitted(t)
-	apptest.Post[integrationservice.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{"secret": remotetest.Password})
+	apptest.Post[overview.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{"secret": remotetest.Password})
 	return p
 }
 
@@ -40,7 +40,7 @@ func TestAnUnreadableMessageIsReportedAndRetriedAndBlocksNothing(t *testing.T) {
 			apptest.Parallel(t)
 			server := remotetest.StartIMAP(t)
 			for _, subject := range []string{"First", "Damaged", "Third"} {
-				server.Deliver(t, integrationtest.Message("eva@k.example", "Subject: "+subject, "x"))
+				server.Deliver(t, mailtest.Message("eva@k.example", "Subject: "+subject, "x"))
 			}
 			var repaired atomic.Bool
 			p := readThroughProxy(t, server, func(command string) string {
@@ -56,7 +56,7 @@ func TestAnUnreadableMessageIsReportedAndRetriedAndBlocksNothing(t *testing.T) {
 				t.Errorf("%d messages are unread, want only the damaged one", unread)
 			}
 			repaired.Store(true)
-			server.Deliver(t, integrationtest.Message("eva@k.example", "Subject: Fourth", "x"), imap.FlagSeen)
+			server.Deliver(t, mailtest.Message("eva@k.example", "Subject: Fourth", "x"), imap.FlagSeen)
 			waitForIncidents(t, p, 4)
 			waittest.For(t, "the connection to recover", func() (any, bool) {
 				page := p.Body(t, "/connections")
@@ -69,7 +69,7 @@ func TestAnUnreadableMessageIsReportedAndRetriedAndBlocksNothing(t *testing.T) {
 func TestAThrottledMailboxWaitsAsLongAsTheServerAsks(t *testing.T) {
 	apptest.Parallel(t)
 	server := remotetest.StartIMAP(t)
-	server.Deliver(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "x"))
+	server.Deliver(t, mailtest.Message("eva@k.example", "Subject: Scanner", "x"))
 	var throttledUntil, early atomic.Int64
 	p := readThroughProxy(t, server, func(command string) string {
 		if strings.HasPrefix(command, "UID FETCH") && throttledUntil.CompareAndSwap(0, time.Now().Add(3*time.Second).UnixMilli()) {
@@ -87,9 +87,9 @@ func TestAThrottledMailboxWaitsAsLongAsTheServerAsks(t *testing.T) {
 }
 
 func TestSendingQuotaDelaysMailWithoutMarkingTheRecipient(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	o.SMTP.Respond(t, "DATA", "550 5.4.5 Daily user sending limit exceeded.")
-	requester := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].Ref("caller")
+	requester := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].Ref("caller")
 	o.WaitForDeliveries(t, "waiting", 1)
 	o.Clock.Advance(time.Minute)
 	o.WaitForText(t, "/connections", "limits sending from this mailbox")

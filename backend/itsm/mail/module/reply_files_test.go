@@ -3,7 +3,6 @@ package module_test
 import (
 	"bytes"
 	"crypto/sha256"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,10 +12,12 @@ import (
 	"github.com/jhillyerd/enmime/v2"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
@@ -33,19 +34,10 @@ func announceFile(t *testing.T, p *apptest.App, id string, file attachment.File)
 	return file.ID.String()
 }
 
-// signedInByMail returns a visitor of the portal who followed the link that was mailed to them.
-func signedInByMail(t *testing.T, o *integrationtest.MailSite, browser func() *visitor, address string) *visitor {
-	t.Helper()
-	guest := browser()
-	guest.open("sign-in/mail", "email="+address)
-	guest.open(regexp.MustCompile(`sign-in/link/\w+`).FindString(o.SMTP.Take(t)[0].Text), "go")
-	return guest
-}
-
 func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
 	o.Sent(t, 1)
 	shot, guide := p.AttachItem(t, id, "shot.png", "image/png", apptest.PNG(t)),
 		p.AttachItem(t, id, "guide.txt", "text/plain", []byte("Open it"))
@@ -78,17 +70,17 @@ func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
 	apptest.AssertContains(t, sent.HTML, `<img src="cid:`+sent.Inlines[0].ContentID+`"`)
 	apptest.AssertOmits(t, sent.Text+sent.HTML, "/api/v1/")
 
-	integrationtest.Connect(t, p, "portal", apptest.Fields{})
-	eva := signedInByMail(t, o, servePortal(t, p), "eva@k.example")
-	eva.open("records/"+id, "", guide+`/content">guide.txt`, `<img src="/portal/records/`+id+"/attachments/"+shot)
-	eva.open("records/"+id+"/attachments/"+guide+"/content", "", "Open it")
-	eva.open("records/"+id+"/attachments/"+secret+"/content", "", "page does not exist")
+	connectiontest.Connect(t, p, "portal", apptest.Fields{})
+	eva := portaltest.SignedInByMail(t, o, portaltest.Serve(t, p), "eva@k.example")
+	eva.Open("records/"+id, "", guide+`/content">guide.txt`, `<img src="/portal/records/`+id+"/attachments/"+shot)
+	eva.Open("records/"+id+"/attachments/"+guide+"/content", "", "Open it")
+	eva.Open("records/"+id+"/attachments/"+secret+"/content", "", "page does not exist")
 }
 
 func TestAReplyWaitsForAFileThatHasNotArrived(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
 	o.Sent(t, 1)
 	content := []byte("The driver")
 	late := announceFile(t, p, id, attachment.File{Name: "driver.bin", Size: int64(len(content)), Blob: sha256.Sum256(content)})

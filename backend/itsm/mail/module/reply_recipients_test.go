@@ -9,12 +9,14 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
 )
@@ -22,10 +24,10 @@ import (
 const copiesTom = "To: help@northlake.example\r\nCc: tom@k.example\r\n"
 
 // replyAll returns a reply to the proposed recipients, and to further addresses in Cc.
-func (e *emailTicket) replyAll(text, cc string) integrationservice.EmailRequest {
+func (e *emailTicket) replyAll(text, cc string) mailservice.EmailRequest {
 	all := e.view().Correspondence.ReplyAll
 	all.Cc = append(all.Cc, recipients(cc)...)
-	return integrationservice.EmailRequest{Text: text, Recipients: all}
+	return mailservice.EmailRequest{Text: text, Recipients: all}
 }
 
 // flushUntil lets mail go out until there are count emails, and returns them by the server's list of their recipients.
@@ -148,8 +150,8 @@ func TestAMoveKeepsWhoLeftAndWhoCameLate(t *testing.T) {
 	e.Settle(t)
 	apptest.AssertOmits(t, e.Body(t, "/problems/candidates"), e.id)
 	e.requireReplyAll("eva@k.example | late@k.example")
-	reader := []integrationservice.MailReader{{Email: "late@k.example", Person: uuid.MustParse(late)}}
-	if earlier := integrationservice.EarlierMessages(e.Desk().Records(), arrived, reader); len(earlier) > 0 {
+	reader := []mailservice.MailReader{{Email: "late@k.example", Person: uuid.MustParse(late)}}
+	if earlier := mailservice.EarlierMessages(e.Desk().Records(), arrived, reader); len(earlier) > 0 {
 		t.Errorf("a late watcher is sent %+v", earlier)
 	}
 }
@@ -157,11 +159,11 @@ func TestAMoveKeepsWhoLeftAndWhoCameLate(t *testing.T) {
 func TestEachPartyOfAMergeGetsOnlyItsOwnReplies(t *testing.T) {
 	e := newEmailTicket(t, "")
 	target := e.id
-	all := e.Receive(t, integrationtest.Message("bea@b.example", "Subject: Drive\r\nCc: wim@b.example", "x"))
+	all := e.Receive(t, mailtest.Message("bea@b.example", "Subject: Drive\r\nCc: wim@b.example", "x"))
 	e.id = all[1].ID.String()
 	e.Sent(t, 2)
 	e.send(e.replyAll("Hello Bea", "boss@b.example"))
-	all = e.Receive(t, integrationtest.Message("carl@c.example", "Subject: Mouse", "x"))
+	all = e.Receive(t, mailtest.Message("carl@c.example", "Subject: Mouse", "x"))
 	e.Sent(t, 6)
 	e.id = target
 	e.Merge(t, all[1].ID, target)
@@ -176,9 +178,9 @@ func TestEachPartyOfAMergeGetsOnlyItsOwnReplies(t *testing.T) {
 	apptest.AssertOmits(t, toBea, "INC-LYO-00001", "Scanner", "payslip", "eva@", "carl@")
 	apptest.AssertContains(t, out["carl@c.example"], "For everybody", "[INC-LYO-00003] Mouse")
 	apptest.AssertOmits(t, out["eva@k.example"]+out["carl@c.example"], "b.example", "Hello Bea")
-	e.Receive(t, integrationtest.Message("boss@b.example", "In-Reply-To: <"+mail.Read([]byte(toBea)).ID+">", "From the boss"))
+	e.Receive(t, mailtest.Message("boss@b.example", "In-Reply-To: <"+mail.Read([]byte(toBea)).ID+">", "From the boss"))
 
-	sent, envelope := e.send(integrationservice.EmailRequest{
+	sent, envelope := e.send(mailservice.EmailRequest{
 		Text: "Only for Bea", Recipients: site.Recipients{To: recipients("bea@b.example"), Cc: recipients("new@b.example")},
 	})
 	if watchers := e.Record(t, all[1].ID.String()).Refs(trait.FieldWatchers); len(watchers) > 0 {
@@ -188,14 +190,14 @@ func TestEachPartyOfAMergeGetsOnlyItsOwnReplies(t *testing.T) {
 		t.Errorf("%q went to %s", sent.Subject, envelope)
 	}
 	e.requireReplyAll("eva@k.example bea@b.example carl@c.example | new@b.example")
-	toOthers := integrationservice.EmailRequest{Text: "x", Recipients: site.Recipients{To: recipients("new@b.example")}}
+	toOthers := mailservice.EmailRequest{Text: "x", Recipients: site.Recipients{To: recipients("new@b.example")}}
 	e.AssertRefused(t, "/tickets/"+target+"/emails", toOthers, "at least one of their requesters")
 
-	integrationtest.Connect(t, e.App, "portal", apptest.Fields{})
-	browser := servePortal(t, e.App)
-	signedInByMail(t, e.MailSite, browser, "bea@b.example").open("records/"+target, "", "Only for Bea", "From the boss")
+	connectiontest.Connect(t, e.App, "portal", apptest.Fields{})
+	browser := portaltest.Serve(t, e.App)
+	portaltest.SignedInByMail(t, e.MailSite, browser, "bea@b.example").Open("records/"+target, "", "Only for Bea", "From the boss")
 	for _, other := range []string{"eva@k.example", "carl@c.example"} {
-		page := signedInByMail(t, e.MailSite, browser, other).open("records/"+target, "", "For everybody")
+		page := portaltest.SignedInByMail(t, e.MailSite, browser, other).Open("records/"+target, "", "For everybody")
 		apptest.AssertOmits(t, page, "Only for Bea", "From the boss")
 	}
 }
@@ -226,11 +228,11 @@ func TestABacklogLeavesInTheOrderInWhichItWasWritten(t *testing.T) {
 // joinableEmailTicket returns a ticket of Eva's that Tom watches, at a site that other devices can join.
 func joinableEmailTicket(t *testing.T) *emailTicket {
 	smtp := remotetest.StartSMTP(t)
-	e := &emailTicket{MailSite: &integrationtest.MailSite{SMTP: smtp, App: apptest.New(t, apptest.Joinable(), apptest.Frozen())}, t: t}
+	e := &emailTicket{MailSite: &mailtest.MailSite{SMTP: smtp, App: apptest.New(t, apptest.Joinable(), apptest.Frozen())}, t: t}
 	e.id = e.CreateIncident(t, apptest.Fields{"caller": e.person("eva@k.example")})
 	e.commit(e.id, "add", "watchers", e.person("tom@k.example"))
 	e.Clock.Advance(time.Second) // so that there is no receipt
-	integrationtest.Connect(t, e.App, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": smtp.Address})
+	connectiontest.Connect(t, e.App, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": smtp.Address})
 	return e
 }
 

@@ -5,20 +5,21 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
 func TestAnAnswerInAnOutlookQuotationStaysVisible(t *testing.T) {
-	o, _ := newPortalSite(t)
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
+	o, _ := portaltest.NewSite(t)
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
 	expect := func(quotation, want string) {
 		t.Helper()
 		const top = "See below\n\nFrom: Help <help@northlake.example>\nSent: 2 January 2027 10:00\nSubject: Printer\n\n"
 		const headers = "Subject: RE: [INC-LYO-00001] Printer\r\nContent-Type: text/plain; charset=utf-8"
-		o.Receive(t, integrationtest.Message("eva@k.example", headers, top+markdown.Unescape(quotation)))
+		o.Receive(t, mailtest.Message("eva@k.example", headers, top+markdown.Unescape(quotation)))
 		replies := o.Record(t, id).Fields["replies"].Items
 		if got, _ := trait.SplitComment(replies[len(replies)-1].Value); got != "See below"+want {
 			t.Errorf("the visible text is %q, want %q added to it", got, want)
@@ -33,8 +34,8 @@ func TestAnAnswerInAnOutlookQuotationStaysVisible(t *testing.T) {
 }
 
 func TestARequesterIsToldOfACancellationButNotItsReason(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
+	o := mailtest.NewMailSite(t)
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
 	o.Sent(t, 1)
 	o.Edit(t, id, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Nonsense"}})
 	sent := o.Sent(t, 2)[0]
@@ -43,7 +44,7 @@ func TestARequesterIsToldOfACancellationButNotItsReason(t *testing.T) {
 }
 
 func TestTheFollowUpOfARequestIsARequestUnlessItWouldLoseItsApprovers(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	eva := signIn("eva@k.example")
 	o.Settle(t)
 	caller := o.Desk().Records().EverNamed("person", "eva@k.example")[0].String()
@@ -55,13 +56,13 @@ func TestTheFollowUpOfARequestIsARequestUnlessItWouldLoseItsApprovers(t *testing
 	}
 	followUp := func(page string, wanted ...string) {
 		t.Helper()
-		eva.open(page, "text=Please")
+		eva.Open(page, "text=Please")
 		o.Settle(t) // The leader issues the number, and a second answer leads to the same follow-up.
-		eva.open(page, "text=Again", wanted...)
+		eva.Open(page, "text=Again", wanted...)
 	}
 	fields := apptest.Fields{"title": "A licence", "caller": caller, "channel": "phone"}
 	page := cancelled(o.Create(t, "request", fields))
-	o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Re: [REQ-LYO-00001]", "By mail"))
+	o.Receive(t, mailtest.Message("eva@k.example", "Subject: Re: [REQ-LYO-00001]", "By mail"))
 	followUp(page, "REQ-LYO-00002", "By mail", "Please")
 
 	service := o.CreateLiveService(t, "Licences")

@@ -6,8 +6,9 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	peopleservice "holdfast/backend/itsm/people/service"
 )
 
@@ -21,7 +22,7 @@ func staysInInbox(t *testing.T, a *apptest.App, id, as string) bool {
 }
 
 func TestAWithdrawalOrReopeningReachesTheInbox(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	eva := signIn("eva@k.example")
 	o.Settle(t)
 	caller := o.Desk().Records().EverNamed("person", "eva@k.example")[0].String()
@@ -30,7 +31,7 @@ func TestAWithdrawalOrReopeningReachesTheInbox(t *testing.T) {
 			id := o.Create(t, "request", apptest.Fields{"title": "A licence", "caller": caller, "channel": "phone", "assignee": assignee})
 			o.Settle(t)
 			for range 2 {
-				eva.open("records/"+id+"/withdraw", form, "has been withdrawn", "Withdrawn by the requester"+words)
+				eva.Open("records/"+id+"/withdraw", form, "has been withdrawn", "Withdrawn by the requester"+words)
 			}
 			o.Settle(t)
 			waitForUnread(t, o.App, id, "Withdrawn by the requester"+words)
@@ -46,7 +47,7 @@ func TestAWithdrawalOrReopeningReachesTheInbox(t *testing.T) {
 	id := o.CreateIncident(t, apptest.Fields{"title": "VPN", "caller": caller})
 	o.Resolve(t, id, o.CreateLiveService(t, "Network"))
 	o.Settle(t)
-	eva.open("records/"+id, "solved=no&text=Still+down", "Still down")
+	eva.Open("records/"+id, "solved=no&text=Still+down", "Still down")
 	waitForUnread(t, o.App, id, "Still down")
 }
 
@@ -72,8 +73,8 @@ func TestAnUnansweredMessageStaysInTheInboxOfAResolvedTicket(t *testing.T) {
 }
 
 func TestAnAnswerInAMarkedQuotationReachesTheInbox(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
+	o := mailtest.NewMailSite(t)
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Printer", "It jams"))[0].ID.String()
 	o.Sent(t, 1)
 	const question, wrote = "What is the error code?", "On Sat, 2 Jan 2027 at 10:00, help@northlake.example wrote:"
 	o.Comment(t, id, "replies", question)
@@ -82,7 +83,7 @@ func TestAnAnswerInAMarkedQuotationReachesTheInbox(t *testing.T) {
 		t.Helper()
 		o.Clock.Advance(time.Second)
 		headers := "Subject: Re: [INC-LYO-00001] Printer\r\nContent-Type: text/" + format + "; charset=utf-8"
-		o.Receive(t, integrationtest.Message("eva@k.example", headers, body))
+		o.Receive(t, mailtest.Message("eva@k.example", headers, body))
 		waitForUnread(t, o.App, id, want)
 	}
 	expect("plain", strings.ReplaceAll(quoted, "the error", "the\n> error"), "See below")

@@ -11,9 +11,10 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
+	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
@@ -27,7 +28,7 @@ fields:
 `
 
 func TestEveryWayOfCreatingATicketEndsWithItsRequiredCustomFields(t *testing.T) {
-	o, signIn := newPortalSite(t)
+	o, signIn := portaltest.NewSite(t)
 	service := o.CreateLiveService(t, "Scanning")
 	o.PublishFile(t, "fields/tickets.yaml", requiredFieldsFile)
 	o.PublishFile(t, "forms/scanner.yaml", "label: Scanner\ntitle: Scanner\nservices: [Scanning]\ncategory: hardware\n"+
@@ -56,13 +57,13 @@ func TestEveryWayOfCreatingATicketEndsWithItsRequiredCustomFields(t *testing.T) 
 		}
 	}
 	message := func(title string) string {
-		return integrationtest.Message("tom@kern.example", "Subject: "+title, "It jams.")
+		return mailtest.Message("tom@kern.example", "Subject: "+title, "It jams.")
 	}
 	eva := signIn("eva@k.example")
 	ways := map[string]func(title string){
 		"Email":  func(title string) { o.Receive(t, message(title)) },
 		"File":   func(title string) { addMailFiles(t, o.App, "created", message(title)) },
-		"Portal": func(title string) { eva.open("report", "title="+title+"&text=It+jams") },
+		"Portal": func(title string) { eva.Open("report", "title="+title+"&text=It+jams") },
 		"Alert":  func(title string) { alert(title, "firing") },
 	}
 	create := func(way, title string) (id string) {
@@ -156,5 +157,5 @@ func TestEveryWayOfCreatingATicketEndsWithItsRequiredCustomFields(t *testing.T) 
 	}
 	o.WaitCommitted(t)
 	o.RequireStatus(t, older.ID.String(), "resolved")
-	eva.open("records/"+older.ID.String()+"/solved", "go", "We have closed your ticket")
+	eva.Open("records/"+older.ID.String()+"/solved", "go", "We have closed your ticket")
 }

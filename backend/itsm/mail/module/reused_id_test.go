@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 )
 
 func TestADifferentMailWithAReusedMessageIDIsANewOne(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	message := func(subject, text string) string {
 		return "From: scanner@k.example\r\nMessage-ID: <1@k.example>\r\nSubject: " + subject + "\r\n\r\n" + text + "\r\n"
 	}
@@ -36,7 +36,7 @@ func TestADifferentMailWithAReusedMessageIDIsANewOne(t *testing.T) {
 }
 
 func TestDifferentMailFilesWithOneMessageIDAreAllKept(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	message := func(headers, text string) string {
 		return "From: scanner@k.example\r\nMessage-ID: <1@k.example>\r\nSubject: " + headers + "\r\n\r\n" + text + "\r\n"
 	}
@@ -91,9 +91,9 @@ func TestAnOfflineMailFileWithAnothersMessageIDIsListedAndChangesNothing(t *test
 }
 
 func TestAnAnswerToAReusedMessageIDFollowsItsSubject(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	answer := func(subject string) string {
-		return integrationtest.Message("scanner@k.example", "Subject: Re: "+subject+"\r\nIn-Reply-To: <1@k.example>", "About "+subject)
+		return mailtest.Message("scanner@k.example", "Subject: Re: "+subject+"\r\nIn-Reply-To: <1@k.example>", "About "+subject)
 	}
 	opened := addMailFiles(t, o.App, "created created", scanWith("Mouse dead"), scanWith("Sick note"))
 	addMailFiles(t, o.App, "added", answer("Mouse dead"))

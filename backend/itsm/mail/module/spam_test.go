@@ -7,28 +7,28 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/integrationtest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/mail/inbound"
+	"holdfast/backend/itsm/mail/mailtest"
 )
 
 const flagged = "X-Spam-Flag: YES\r\n"
 
 // awaitSpam returns the spam list once it has a length.
-func awaitSpam(t *testing.T, p *apptest.App, length int) (held []integrationservice.HeldMail) {
+func awaitSpam(t *testing.T, p *apptest.App, length int) (held []inbound.HeldMail) {
 	t.Helper()
 	waittest.Equal(t, "the length of the spam list", length, func() int {
-		held = apptest.Get[integrationservice.HeldMails](t, p, "/spam").Mails
+		held = apptest.Get[inbound.HeldMails](t, p, "/spam").Mails
 		return len(held)
 	})
 	return held
 }
 
 func TestSpamWaitsAndIsReleasedWholeAndOnce(t *testing.T) {
-	o := integrationtest.NewMailSite(t, apptest.Joinable())
+	o := mailtest.NewMailSite(t, apptest.Joinable())
 	ben, cem := o.AddDesktop(t, "Ben"), o.AddDesktop(t, "Cem")
 	o.Settle(t)
 	people := o.Tables().For("person").Len()
-	raw := integrationtest.Message("eva@k.example", flagged+"Subject: Invoice\r\nCc: max@k.example\r\nContent-Type: multipart/mixed; boundary=b",
+	raw := mailtest.Message("eva@k.example", flagged+"Subject: Invoice\r\nCc: max@k.example\r\nContent-Type: multipart/mixed; boundary=b",
 		"--b\r\n\r\nPlease check\r\n--b\r\nContent-Type: text/csv\r\nContent-Disposition: attachment; filename=a.csv\r\n\r\n1,2\r\n--b--")
 	if len(o.Receive(t, raw, raw)) > 0 || o.Tables().For("person").Len() != people || len(o.Sent(t, 0)) > 0 {
 		t.Fatal("spam created a ticket, a person or a receipt")
@@ -55,14 +55,14 @@ func TestSpamWaitsAndIsReleasedWholeAndOnce(t *testing.T) {
 }
 
 func TestAnswersFlaggedAsSpamReachTheirTicket(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	first := integrationtest.Message("eva@k.example", "Subject: VPN", "It drops")
+	o := mailtest.NewMailSite(t)
+	first := mailtest.Message("eva@k.example", "Subject: VPN", "It drops")
 	o.Receive(t, first)
 	tickets := o.Receive(t,
-		integrationtest.Message("eva@home.example", flagged+inReplyTo(first), "From home"),
-		integrationtest.Message("eva@k.example", flagged+"Subject: INC-LYO-00001", "Again"),
-		integrationtest.Message("x@spam.example", flagged+"Subject: INC-LYO-00001", "Buy"),
-		integrationtest.Message("x@spam.example", flagged+"In-Reply-To: <INC-LYO-00001@northlake.example>", "Buy"),
+		mailtest.Message("eva@home.example", flagged+inReplyTo(first), "From home"),
+		mailtest.Message("eva@k.example", flagged+"Subject: INC-LYO-00001", "Again"),
+		mailtest.Message("x@spam.example", flagged+"Subject: INC-LYO-00001", "Buy"),
+		mailtest.Message("x@spam.example", flagged+"In-Reply-To: <INC-LYO-00001@northlake.example>", "Buy"),
 	)
 	if replies := entriesOf(tickets[0], "replies"); len(tickets) != 1 || len(replies) != 2 {
 		t.Errorf("there are %d tickets, and the replies %q", len(tickets), replies)
@@ -71,13 +71,13 @@ func TestAnswersFlaggedAsSpamReachTheirTicket(t *testing.T) {
 }
 
 func TestABlockedSenderGoesToSpamUntilUnblocked(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	ben := o.As(o.Create(t, "person", apptest.Fields{"title": "Ben", "email": "ben@northlake.example", "roles": []string{"technician"}}))
 	guest := o.As(o.Create(t, "person", apptest.Fields{"title": "Gus"}))
-	offer := func() string { return integrationtest.Message("X@spam.example", "Subject: Offer", "Buy") }
+	offer := func() string { return mailtest.Message("X@spam.example", "Subject: Offer", "Buy") }
 	path := "/records/" + o.Receive(t, offer())[0].ID.String() + "/block-sender"
 	guest.AssertRefused(t, path, nil, "forbidden")
-	block := apptest.Post[integrationservice.BlockedSender](t, ben, path, nil)
+	block := apptest.Post[inbound.BlockedSender](t, ben, path, nil)
 	ben.AssertRefused(t, "/spam/"+block.ID+"/release", nil, "no longer in the spam list")
 	o.Settle(t)
 	apptest.AssertContains(t, ben.Body(t, "/blocked-senders"), "x@spam.example", "Ben")
@@ -86,19 +86,19 @@ func TestABlockedSenderGoesToSpamUntilUnblocked(t *testing.T) {
 	}
 	apptest.Post[any](t, ben, "/blocked-senders/"+block.ID+"/unblock", nil)
 	o.Settle(t)
-	if len(o.Receive(t, offer(), integrationtest.Message("ben@northlake.example", flagged+"Subject: Forged", "Buy"))) != 2 {
+	if len(o.Receive(t, offer(), mailtest.Message("ben@northlake.example", flagged+"Subject: Forged", "Buy"))) != 2 {
 		t.Error("the sender is still blocked")
 	}
 	ben.AssertRefused(t, "/records/"+awaitSpam(t, ben, 2)[0].ID+"/block-sender", nil, "belongs to an agent")
 }
 
 func TestSpamOfARestrictedMailboxStaysRestricted(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	team := o.CreateTeam(t, "HR", o.App)
 	ben := o.As(o.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}}))
 	o.Set(t, o.Mailbox, "restrict_tickets_to", team)
 	o.Settle(t)
-	o.Receive(t, integrationtest.Message("secret@k.example", flagged+"Subject: secret", "secret"))
+	o.Receive(t, mailtest.Message("secret@k.example", flagged+"Subject: secret", "secret"))
 	id := awaitSpam(t, o.App, 1)[0].ID
 	apptest.Post[any](t, o.App, "/records/"+id+"/block-sender", nil)
 	o.Set(t, o.Mailbox, "restrict_tickets_to", nil)
@@ -117,8 +117,8 @@ func TestSpamOfARestrictedMailboxStaysRestricted(t *testing.T) {
 }
 
 func TestSpamExpiresButItsBlockStays(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	o.Receive(t, integrationtest.Message("x@spam.example", flagged+"Subject: Offer", "Buy"))
+	o := mailtest.NewMailSite(t)
+	o.Receive(t, mailtest.Message("x@spam.example", flagged+"Subject: Offer", "Buy"))
 	id := awaitSpam(t, o.App, 1)[0].ID
 	original := attachment.Of(o.Record(t, id))[0]
 	apptest.AssertContains(t, o.Body(t, "/personal-data?also=x@spam.example"), id, `"field":"sender"`, "original.eml")
@@ -141,13 +141,13 @@ func TestSpamExpiresButItsBlockStays(t *testing.T) {
 }
 
 func TestAMailboxAliasIsNeitherWatcherNorRequester(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	o.CommitEdit(t, o.Mailbox, apptest.Fields{"op": "add", "field": "mail_aliases", "value": "IT@northlake.example"})
 	invalid := apptest.EditBody(apptest.Fields{"op": "add", "field": "mail_aliases", "value": "help@acme.test;"})
 	o.AssertRefused(t, "/records/"+o.Mailbox+"/changes", invalid, "not a valid email address")
 	tickets := o.Receive(t,
-		integrationtest.Message("eva@k.example", "To: it@northlake.example\r\nSubject: VPN", "It drops"),
-		integrationtest.Message("it@northlake.example", "Subject: Loop", "Thank you"),
+		mailtest.Message("eva@k.example", "To: it@northlake.example\r\nSubject: VPN", "It drops"),
+		mailtest.Message("it@northlake.example", "Subject: Loop", "Thank you"),
 	)
 	if len(tickets) != 1 || len(tickets[0].Fields["watchers"].Elements) > 0 {
 		t.Errorf("there are %d tickets, with the watchers %v", len(tickets), tickets[0].Fields["watchers"].Elements)

@@ -9,16 +9,18 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/app/gateway/portal/portaltest"
+	"holdfast/backend/itsm/connection/connectiontest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/remote/remotetest"
 )
 
 func TestUpdatesWrittenOfflineAreMailedWithTheirOwnTimes(t *testing.T) {
-	o := &integrationtest.MailSite{SMTP: remotetest.StartSMTP(t)}
+	o := &mailtest.MailSite{SMTP: remotetest.StartSMTP(t)}
 	o.App = apptest.New(t, apptest.Joinable(), apptest.FrozenAt(apptest.OfficeStart), apptest.WithSite(apptest.Office))
 	p, laptop := o.App, o.AddDesktop(t, "Ben")
 	p.Set(t, p.Desk().Records().Find("site", nil)[0].ID.String(), "zone", "Europe/Berlin")
-	integrationtest.Connect(t, p, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": o.SMTP.Address})
+	connectiontest.Connect(t, p, "mailbox", apptest.Fields{"email": "help@northlake.example", "smtp_server": o.SMTP.Address})
 	mailService, printing := p.CreateLiveService(t, "Mail"), p.CreateLiveService(t, "Printing")
 	subscribe := func(name string, services ...string) string {
 		return p.Create(t, "person", apptest.Fields{
@@ -64,20 +66,20 @@ func TestUpdatesWrittenOfflineAreMailedWithTheirOwnTimes(t *testing.T) {
 }
 
 func TestSubscribingInThePortal(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	mailService, printing := p.CreateLiveService(t, "Mail"), p.CreateLiveService(t, "Printing")
 	person := p.Create(t, "person", apptest.Fields{"title": "Eva", "email": "eva@northlake.example", "roles": []string{"technician"}})
-	browser := servePortal(t, p)
+	browser := portaltest.Serve(t, p)
 	eva, anonymous := browser(), browser()
-	integrationtest.Connect(t, p, "portal", apptest.Fields{"url": eva.address})
-	eva = signedInByMail(t, o, browser, "eva@northlake.example")
-	eva.open("status", "mail=on&service="+person, "no longer available")
-	eva.open("status", "mail=on&service="+printing, "has been saved")
-	eva.open("status", "mail=on&service="+mailService, `name="mail" checked`, mailService+`" checked`, printing+`">`)
+	connectiontest.Connect(t, p, "portal", apptest.Fields{"url": eva.Address})
+	eva = portaltest.SignedInByMail(t, o, browser, "eva@northlake.example")
+	eva.Open("status", "mail=on&service="+person, "no longer available")
+	eva.Open("status", "mail=on&service="+printing, "has been saved")
+	eva.Open("status", "mail=on&service="+mailService, `name="mail" checked`, mailService+`" checked`, printing+`">`)
 	p.WaitCommitted(t) // the outages are in another space, whose edits can overtake the subscription
 	newFeed := func() string {
-		return regexp.MustCompile(`status/feed/[^"]+`).FindString(eva.open("status/feed", "go", "Reset feed address"))
+		return regexp.MustCompile(`status/feed/[^"]+`).FindString(eva.Open("status/feed", "go", "Reset feed address"))
 	}
 	report := func(title, service string) string {
 		return p.Create(t, "outage", apptest.Fields{
@@ -102,7 +104,7 @@ func TestSubscribingInThePortal(t *testing.T) {
 			Content string `xml:"content"`
 		} `xml:"entry"`
 	}
-	if err := xml.Unmarshal([]byte(anonymous.open(address, "")), &feed); err != nil || len(feed.Entries) != 1 ||
+	if err := xml.Unmarshal([]byte(anonymous.Open(address, "")), &feed); err != nil || len(feed.Entries) != 1 ||
 		feed.Entries[0].Title != "Unavailable: <b>No mail & more" || strings.Contains(feed.Entries[0].Content, "<script") {
 		t.Errorf("feed %+v, error %v", feed, err)
 	}
@@ -110,17 +112,17 @@ func TestSubscribingInThePortal(t *testing.T) {
 	people, _ := p.ExportTable(t, "kind=person")
 	apptest.AssertOmits(t, people+p.PDFText(t, "/records/"+person+"/paper", "subscriber"), token)
 	renewed := newFeed()
-	anonymous.open(address, "", "page does not exist")
-	anonymous.open(renewed, "", "On it")
+	anonymous.Open(address, "", "page does not exist")
+	anonymous.Open(renewed, "", "On it")
 
 	// Opening the link changes nothing, and unsubscribing also stops a mail that is already waiting.
-	anonymous.open(header[1], "", "Unsubscribe</button>")
-	anonymous.open("status/unsubscribe/"+person, "go", "page does not exist")
+	anonymous.Open(header[1], "", "Unsubscribe</button>")
+	anonymous.Open("status/unsubscribe/"+person, "go", "page does not exist")
 	p.Set(t, outage, "public_message", "Still on it")
 	o.WaitForDeliveries(t, "waiting", 1)
-	anonymous.open(header[1], "List-Unsubscribe=One-Click", "no longer receive")
+	anonymous.Open(header[1], "List-Unsubscribe=One-Click", "no longer receive")
 	o.WaitForDeliveries(t, "dropped", 1)
 
 	p.Set(t, person, "active", false)
-	anonymous.open(renewed, "", "page does not exist")
+	anonymous.Open(renewed, "", "page does not exist")
 }

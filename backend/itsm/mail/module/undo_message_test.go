@@ -5,22 +5,22 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
 
-func (e *emailTicket) undo(item string) integrationservice.UndoneMessage {
+func (e *emailTicket) undo(item string) mailservice.UndoneMessage {
 	e.t.Helper()
-	return apptest.Post[integrationservice.UndoneMessage](e.t, e.App, "/tickets/"+e.id+"/messages/"+item+"/undo", nil)
+	return apptest.Post[mailservice.UndoneMessage](e.t, e.App, "/tickets/"+e.id+"/messages/"+item+"/undo", nil)
 }
 
 func TestUndoingAMessageStopsItsEmailAndRestoresTheRecipients(t *testing.T) {
 	e := newEmailTicket(t, "To: help@northlake.example\r\nCc: tom@k.example\r\n")
 	eva, supplier := site.Recipients{To: recipients("eva@k.example")}, site.Recipients{To: recipients("support@v.example")}
-	for _, request := range []integrationservice.EmailRequest{
+	for _, request := range []mailservice.EmailRequest{
 		{Text: "Without Tom", Recipients: eva},
-		{Text: "Please repair", Recipients: supplier, Side: &integrationservice.SideRequest{Subject: "Roller"}},
+		{Text: "Please repair", Recipients: supplier, Side: &mailservice.SideRequest{Subject: "Roller"}},
 	} {
 		undone := e.undo(e.save(1, request))
 		view := undone.Ticket
@@ -41,7 +41,7 @@ func TestUndoingAMessageStopsItsEmailAndRestoresTheRecipients(t *testing.T) {
 
 func TestAnEmailedMessageIsNotUndone(t *testing.T) {
 	e := newEmailTicket(t, "")
-	request := integrationservice.EmailRequest{Text: "Try again", Recipients: site.Recipients{To: recipients("eva@k.example")}}
+	request := mailservice.EmailRequest{Text: "Try again", Recipients: site.Recipients{To: recipients("eva@k.example")}}
 	if undone := e.undo(e.save(1, request)); undone.Email != "stopped" || len(e.flush()) > 0 {
 		t.Errorf("an ordinary reply was not stopped: %q", undone.Email)
 	}

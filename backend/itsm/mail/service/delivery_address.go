@@ -4,7 +4,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 )
 
 // DeliveryAddress returns the address to which a delivery to a person went, or will go if it is waiting. A delivery stores no address,

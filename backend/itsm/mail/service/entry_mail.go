@@ -8,7 +8,8 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
@@ -47,7 +48,7 @@ func MailOfEntry(records *desk.RecordCache, ticket *record.State, entry *record.
 			}
 		}
 	}
-	if hasWaiting || HasOutgoingMailbox(records) {
+	if hasWaiting || connectionservice.HasOutgoingMailbox(records) {
 		state.DueAt = since.Add(MailDelay)
 	}
 	return state

@@ -14,9 +14,10 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/branding"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/integrationconfig"
-	"holdfast/backend/itsm/integration/mailcontent"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/mail/mailconfig"
+	"holdfast/backend/itsm/mail/mailcontent"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/peopleconfig"
 )
@@ -38,10 +39,10 @@ type Example struct {
 
 // ComposeExample returns an example mail from a mailbox, which may be nil. now is in the time zone that the mail uses.
 func ComposeExample(
-	c *config.Configuration, records *desk.RecordCache, mailbox *record.State, example *connection.ExampleMail, now time.Time,
+	c *config.Configuration, records *desk.RecordCache, mailbox *record.State, example *mailmodel.ExampleMail, now time.Time,
 ) *Example {
 	var problem i18n.Text
-	locale, settings := i18n.For(example.Language, "en"), integrationconfig.Branding(c)
+	locale, settings := i18n.For(example.Language, "en"), mailconfig.Branding(c)
 	message := &mail.Outgoing{From: SenderOf(mailbox), Date: now, Submitted: mail.Generated}
 	base := mailcontent.Content{
 		Locale: locale, Zone: now.Location(), Now: now, Templates: peopleconfig.Wording(c), Mailbox: message.From.Name,
@@ -54,13 +55,13 @@ func ComposeExample(
 	}
 	if example.Branding != nil {
 		var problems map[string]i18n.Text
-		if settings, problems = integrationconfig.WrittenBranding(*example.Branding).Parse(); len(problems) > 0 {
+		if settings, problems = mailconfig.WrittenBranding(*example.Branding).Parse(); len(problems) > 0 {
 			problem = problems[slices.Min(slices.Collect(maps.Keys(problems)))]
 		}
 	}
 	addresses := PublicAddresses(records)
 	if example.Template == notification.Link { // the template must be seen even before there is a portal
-		addresses.Portal = cmp.Or(addresses.Portal, "https://help.example.org"+connection.PortalPath)
+		addresses.Portal = cmp.Or(addresses.Portal, "https://help.example.org"+access.PortalPath)
 	}
 	content := base.Example(example.Template, func(about *mailcontent.Record, toAgent bool) {
 		if toAgent {

@@ -10,7 +10,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/remote"
 	"holdfast/backend/site"
 )
@@ -58,7 +59,7 @@ type pendingConsent struct {
 func StartGoogleConsent(
 	ctx context.Context, r *site.ReadContext, mailbox *record.State, in *GoogleConsentRequest,
 ) (page GoogleConsentPage, err error) {
-	drafts, err := SecretDrafts(r, mailbox, "")
+	drafts, err := connectionservice.SecretDrafts(r, mailbox, "")
 	if err == nil {
 		err = r.Desk.CheckLocally("api.startGoogleConsent", drafts[0])
 	}
@@ -102,7 +103,7 @@ func FinishGoogleConsent(
 	}
 	secret, err := pending.Finish(ctx, redirect)
 	if err == nil {
-		err = StoreSecret(ctx, r, mailbox, secret)
+		err = connectionservice.StoreSecret(ctx, r, mailbox, secret)
 	}
 	if err != nil {
 		return result, err

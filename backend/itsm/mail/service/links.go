@@ -4,7 +4,9 @@ import (
 	"net/url"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
 )
 
 // Addresses are the public addresses to which mails link. Each is empty if its service is not set up.
@@ -20,12 +22,12 @@ func PublicAddresses(records *desk.RecordCache) Addresses {
 	return desk.Memoise(records, addressesKey{}, func() (all Addresses) {
 		for _, portal := range records.Find(connection.KindPortal, nil) {
 			if connection.IsActive(portal) {
-				all.Portal = connection.PortalAddress(portal)
+				all.Portal = access.PortalAddress(portal)
 				break
 			}
 		}
-		if access := ActiveBrowserAccess(records); access != nil {
-			all.browser = connection.BrowserOrigin(access.Text(connection.FieldURL)).String()
+		if settings := accessservice.ActiveBrowserAccess(records); settings != nil {
+			all.browser = access.BrowserOrigin(settings.Text(connection.FieldURL)).String()
 		}
 		return all
 	})

@@ -12,7 +12,9 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/site"
 )
 
@@ -39,23 +41,23 @@ func GetMailboxTest(ctx context.Context, r *site.ReadContext, id string) (Mailbo
 	if err != nil {
 		return MailboxTest{}, err
 	}
-	requested := r.Cache.Get(connection.ProgressID(mailbox.ID, connection.TestRequestJob))
+	requested := r.Cache.Get(connection.ProgressID(mailbox.ID, mailmodel.TestRequestJob))
 	if requested == nil {
 		return MailboxTest{State: "none", Steps: []MailboxTestStep{}}, nil
 	}
 	view := MailboxTestView(
-		connection.Jobs(mailbox), connection.DecodePosition[connection.TestRequest](requested),
-		connection.DecodePosition[connection.TestResult](r.Cache.Get(connection.ProgressID(mailbox.ID, connection.TestResultJob))),
+		connection.Jobs(mailbox), connection.DecodePosition[mailmodel.TestRequest](requested),
+		connection.DecodePosition[mailmodel.TestResult](r.Cache.Get(connection.ProgressID(mailbox.ID, mailmodel.TestResultJob))),
 	)
 	view.At = requested.Changed.At.Time()
 	return view, nil
 }
 
 // MailboxTestView combines a request with its result, and ignores the result of an earlier one. Steps that are still to come are pending.
-func MailboxTestView(directions []string, request connection.TestRequest, result connection.TestResult) MailboxTest {
+func MailboxTestView(directions []string, request mailmodel.TestRequest, result mailmodel.TestResult) MailboxTest {
 	state := "running"
 	if result.Request != request.ID {
-		state, result = "waiting", connection.TestResult{}
+		state, result = "waiting", mailmodel.TestResult{}
 	}
 	view := MailboxTest{State: state, Node: result.Node, Steps: []MailboxTestStep{}}
 	for _, direction := range []string{connection.Inbound, connection.Outbound} {
@@ -63,14 +65,14 @@ func MailboxTestView(directions []string, request connection.TestRequest, result
 			view.Steps = append(view.Steps, MailboxTestStep{direction, step.Name, step.Status, step.Explanation(), step.Response})
 		}
 		if !result.Finished && result.Steps[direction] == nil && slices.Contains(directions, direction) {
-			for _, name := range connection.TestStepNames(direction) {
-				view.Steps = append(view.Steps, MailboxTestStep{Direction: direction, Name: name, Status: connection.StepPending})
+			for _, name := range mailmodel.TestStepNames(direction) {
+				view.Steps = append(view.Steps, MailboxTestStep{Direction: direction, Name: name, Status: mailmodel.StepPending})
 			}
 		}
 	}
 	if result.Finished {
 		view.State = "passed"
-		if slices.ContainsFunc(view.Steps, func(step MailboxTestStep) bool { return step.Status == connection.StepFailed }) {
+		if slices.ContainsFunc(view.Steps, func(step MailboxTestStep) bool { return step.Status == mailmodel.StepFailed }) {
 			view.State = "failed"
 		}
 	}
@@ -87,7 +89,7 @@ func RequestMailboxTest(
 	ctx context.Context, r *site.ReadContext, mailbox *record.State, in *MailboxTestRequest,
 ) (MailboxTest, error) {
 	const op = "api.testMailbox"
-	request := connection.TestRequest{ID: uuid.NewString(), To: strings.TrimSpace(in.To), Language: site.RequestLocale(ctx).Tag()}
+	request := mailmodel.TestRequest{ID: uuid.NewString(), To: strings.TrimSpace(in.To), Language: site.RequestLocale(ctx).Tag()}
 	if request.To != "" && !mail.IsAddress(request.To) {
 		return MailboxTest{}, fault.New(fault.Invalid, op, i18n.T(
 			"integration.invalidTestRecipient", "Enter one email address as the recipient of the test email, or leave it empty.",
@@ -98,14 +100,14 @@ func RequestMailboxTest(
 			"integration.nothingToTest", "The mailbox has no server. Enter an IMAP server, an SMTP server or both.",
 		))
 	}
-	drafts, err := BookkeepingDrafts(
-		r, mailbox, connection.KindProgress, connection.ProgressID(mailbox.ID, connection.TestRequestJob),
+	drafts, err := connectionservice.BookkeepingDrafts(
+		r, mailbox, connection.KindProgress, connection.ProgressID(mailbox.ID, mailmodel.TestRequestJob),
 		connection.FieldPosition, connection.EncodePosition(request),
 	)
 	if err != nil {
 		return MailboxTest{}, err
 	}
 	return MailboxTestView(
-		connection.Jobs(mailbox), request, connection.TestResult{},
-	), SaveAsOneEdit(ctx, r, drafts)
+		connection.Jobs(mailbox), request, mailmodel.TestResult{},
+	), connectionservice.SaveAsOneEdit(ctx, r, drafts)
 }

@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
@@ -13,7 +14,7 @@ import (
 
 // PhoneReplyRecipients returns whom a reply to all is mailed to. That is nobody if no mailbox can send.
 func PhoneReplyRecipients(records *desk.RecordCache, state *record.State) correspondence.Header {
-	if !HasOutgoingMailbox(records) {
+	if !connectionservice.HasOutgoingMailbox(records) {
 		return correspondence.Header{}
 	}
 	return ReplyRecipients(records, state)

@@ -13,8 +13,10 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/mailcontent"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/mail/mailcontent"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/site"
 )
@@ -37,7 +39,7 @@ func ReaderZone(r *site.ReadContext) *time.Location {
 }
 
 // ComposeCheckedExample checks the name of the template and composes its example, from the mailbox that would send the test.
-func ComposeCheckedExample(r *site.ReadContext, example *connection.ExampleMail) (*Example, error) {
+func ComposeCheckedExample(r *site.ReadContext, example *mailmodel.ExampleMail) (*Example, error) {
 	if !slices.Contains(notification.CustomizableTemplates(), example.Template) {
 		return nil, fault.New(fault.Invalid, "api.previewMail", i18n.T(
 			"integration.unknownTemplate", "There is no such email template. Use one of these: {{.templates}}.",
@@ -45,19 +47,19 @@ func ComposeCheckedExample(r *site.ReadContext, example *connection.ExampleMail)
 		))
 	}
 	return ComposeExample(
-		r.Config.Published().Configuration(), r.Cache, SendingMailbox(r.Cache), example, r.Now().In(ReaderZone(r)),
+		r.Config.Published().Configuration(), r.Cache, connectionservice.SendingMailbox(r.Cache), example, r.Now().In(ReaderZone(r)),
 	), nil
 }
 
 // GetTestMail returns the state of the test email that was requested last.
 func GetTestMail(_ context.Context, r *site.ReadContext) (TestMail, error) {
-	mailbox := SendingMailbox(r.Cache)
+	mailbox := connectionservice.SendingMailbox(r.Cache)
 	if mailbox == nil {
 		return TestMail{State: "none"}, nil
 	}
 	progress := func(job string) *record.State { return r.Cache.Get(connection.ProgressID(mailbox.ID, job)) }
-	request := connection.DecodePosition[connection.ExampleRequest](progress(connection.ExampleRequestJob))
-	result := connection.DecodePosition[connection.ExampleResult](progress(connection.ExampleResultJob))
+	request := connection.DecodePosition[mailmodel.ExampleRequest](progress(mailmodel.ExampleRequestJob))
+	result := connection.DecodePosition[mailmodel.ExampleResult](progress(mailmodel.ExampleResultJob))
 	test := TestMail{ID: request.ID, State: "sent", To: request.To}
 	switch {
 	case request.ID == "":
@@ -85,12 +87,12 @@ type MailPreview struct {
 
 // TestMailRequest asks for an example email to be sent.
 type TestMailRequest struct {
-	connection.ExampleMail
+	mailmodel.ExampleMail
 	To string `json:"to" maxLength:"254"`
 }
 
 // PreviewMail renders an example email. It stores nothing, and works offline.
-func PreviewMail(_ context.Context, r *site.ReadContext, in *connection.ExampleMail) (MailPreview, error) {
+func PreviewMail(_ context.Context, r *site.ReadContext, in *mailmodel.ExampleMail) (MailPreview, error) {
 	message, err := ComposeCheckedExample(r, in)
 	if err != nil {
 		return MailPreview{}, err
@@ -111,11 +113,11 @@ func PreviewMail(_ context.Context, r *site.ReadContext, in *connection.ExampleM
 // RequestTestMail saves a request for the leader, because only nodes can decrypt the mailbox's secret.
 func RequestTestMail(ctx context.Context, r *site.ReadContext, in *TestMailRequest) (TestMail, error) {
 	const op = "api.sendTestMail"
-	request := connection.ExampleRequest{
+	request := mailmodel.ExampleRequest{
 		ExampleMail: in.ExampleMail, ID: uuid.NewString(), To: strings.TrimSpace(in.To),
 		Zone: ReaderZone(r).String(),
 	}
-	mailbox := SendingMailbox(r.Cache)
+	mailbox := connectionservice.SendingMailbox(r.Cache)
 	switch example, err := ComposeCheckedExample(r, &request.ExampleMail); {
 	case err != nil:
 		return TestMail{}, err
@@ -130,12 +132,12 @@ func RequestTestMail(ctx context.Context, r *site.ReadContext, in *TestMailReque
 			"integration.exampleNeedsMailbox", "No mailbox can send email. Connect one under Integrations, or resume a paused one.",
 		))
 	}
-	drafts, err := BookkeepingDrafts(
-		r, mailbox, connection.KindProgress, connection.ProgressID(mailbox.ID, connection.ExampleRequestJob),
+	drafts, err := connectionservice.BookkeepingDrafts(
+		r, mailbox, connection.KindProgress, connection.ProgressID(mailbox.ID, mailmodel.ExampleRequestJob),
 		connection.FieldPosition, connection.EncodePosition(request),
 	)
 	if err != nil {
 		return TestMail{}, err
 	}
-	return TestMail{ID: request.ID, State: "waiting", To: request.To}, SaveAsOneEdit(ctx, r, drafts)
+	return TestMail{ID: request.ID, State: "waiting", To: request.To}, connectionservice.SaveAsOneEdit(ctx, r, drafts)
 }

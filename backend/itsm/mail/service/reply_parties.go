@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/correspondence"
@@ -144,8 +144,8 @@ func departures(records *desk.RecordCache, state *record.State) (all []correspon
 	return all
 }
 
-// withParticipants returns the header of an incoming reply, with the requesters and watchers among its recipients marked as such.
-func withParticipants(records *desk.RecordCache, state *record.State, header correspondence.Header) correspondence.Header {
+// WithParticipants returns the header of an incoming reply, with the requesters and watchers among its recipients marked as such.
+func WithParticipants(records *desk.RecordCache, state *record.State, header correspondence.Header) correspondence.Header {
 	var requesters, watchers []mail.Address
 	for _, member := range ticketservice.WithMerged(records, state) {
 		p := participantsOf(records, state, member)

@@ -10,7 +10,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -19,7 +20,7 @@ import (
 // MailboxAddresses returns the addresses and aliases of the service desk's own mailboxes.
 func MailboxAddresses(records *desk.RecordCache) (own []mail.Address) {
 	for _, mailbox := range records.Find(connection.KindMailbox, nil) {
-		for _, address := range connection.AddressesOf(mailbox) {
+		for _, address := range mailmodel.AddressesOf(mailbox) {
 			own = append(own, mail.Address{Email: address})
 		}
 	}

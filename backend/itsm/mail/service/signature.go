@@ -9,7 +9,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/mailcontent"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/mail/mailcontent"
 	"holdfast/backend/site"
 )
 
@@ -31,7 +32,7 @@ func GetSignature(ctx context.Context, r *site.ReadContext) (MailSignature, erro
 // SignatureView describes a person's signature, which is the default one if text is empty.
 func SignatureView(ctx context.Context, r *site.ReadContext, me *record.State, text string) MailSignature {
 	mailbox := ""
-	if sending := SendingMailbox(r.Cache); sending != nil {
+	if sending := connectionservice.SendingMailbox(r.Cache); sending != nil {
 		mailbox = sending.Text(trait.FieldTitle)
 	}
 	standard := mailcontent.DefaultSignature(site.RequestLocale(ctx), me.Text(identity.FieldTitle), mailbox)

@@ -9,7 +9,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
@@ -21,7 +22,7 @@ func addCorrespondence(v *site.Services, state *record.State, view *ticketservic
 	records := v.Desk.Records()
 	tickets := ticketservice.WithMerged(records, state)
 	view.Correspondence = &ticketservice.Correspondence{
-		CanSend:  HasOutgoingMailbox(records),
+		CanSend:  connectionservice.HasOutgoingMailbox(records),
 		ReplyAll: ticketservice.RecipientsView(ReplyRecipients(records, state)),
 	}
 	for _, side := range correspondence.SideConversations(correspondence.Messages(tickets...)) {

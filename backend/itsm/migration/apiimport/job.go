@@ -14,17 +14,24 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/connector"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/connection/connector"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/migration/service"
 	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
 )
+
+// node is the leader on which an import runs. Its services provide the configuration and the labels of values.
+type node struct {
+	*connector.Runner
+	Services *site.Services
+}
 
 // importer runs the previews and imports of one node.
 type importer struct {
-	node *connector.Connector
+	node *node
 	// writing is held while a batch of tickets is matched and saved, because two imports may name the same people and tickets.
 	writing sync.Mutex
 }
@@ -37,10 +44,10 @@ type workerKey struct {
 }
 
 // Job returns the leader's job that runs the previews and imports that are due, and cancels those whose settings, secret or request change.
-func Job(node *connector.Connector) scheduler.Job {
+func Job(r *connector.Runner, v *site.Services) scheduler.Job {
 	return scheduler.Job{
 		Name: "api-imports", Label: i18n.T("jobs.apiImports", "Imports by API"),
-		Pause: node.PollInterval, Retry: time.Minute, Workers: (&importer{node: node}).workers, SharesCause: true,
+		Pause: r.PollInterval, Retry: time.Minute, Workers: (&importer{node: &node{r, v}}).workers, SharesCause: true,
 	}
 }
 
@@ -51,7 +58,7 @@ func sleep(ctx context.Context, pause time.Duration) error {
 
 // workers returns a worker for each of the latest committed requests. It fails while an import that has not been stopped shows an error.
 func (im *importer) workers(ctx context.Context) (_ scheduler.Workers, failure error) {
-	wanted, d := scheduler.Workers{}, im.node.Services.Desk
+	wanted, d := scheduler.Workers{}, im.node.Desk
 	for _, id := range d.Having(migration.Kind, nil) {
 		for _, job := range []string{migration.PreviewRequestJob, migration.RequestJob} {
 			records, isRetry := d.CommittedRecords(), scheduler.IsRetry(ctx)
@@ -74,10 +81,10 @@ func (im *importer) workers(ctx context.Context) (_ scheduler.Workers, failure e
 
 // runIfDue answers a request, continues an unfinished run or updates an offline copy.
 func (im *importer) runIfDue(ctx context.Context, key workerKey, state *record.State, isRetry bool) error {
-	if current, _ := currentKey(im.node.Services.Desk.CommittedRecords(), key.id, key.job); current != key {
+	if current, _ := currentKey(im.node.Desk.CommittedRecords(), key.id, key.job); current != key {
 		return nil // this worker is about to be replaced
 	}
-	records := im.node.Services.Desk.Records()
+	records := im.node.Desk.Records()
 	session := &session{node: im.node, state: state, settings: migration.SettingsOf(state)}
 	if key.job == migration.PreviewRequestJob {
 		if service.Progress[migration.Preview](records, key.id, migration.PreviewJob).Request == key.request.ID {
@@ -86,13 +93,13 @@ func (im *importer) runIfDue(ctx context.Context, key workerKey, state *record.S
 		return session.preview(ctx, key.request)
 	}
 	saved := service.Progress[migration.Run](records, key.id, migration.RunJob)
-	if saved.HasHeld && integrationservice.AuthorityOf(records, state).IsConfirmed() {
+	if saved.HasHeld && accessservice.AuthorityOf(records, state).IsConfirmed() {
 		saved.HasHeld, saved.Request = false, "" // the request counts as new
 	}
 	if isRetry {
 		saved.RetryAt = time.Time{}
 	}
-	run, due := saved.Due(&session.settings, key.request, key.revision, im.node.Services.Now())
+	run, due := saved.Due(&session.settings, key.request, key.revision, im.node.Now())
 	if !due {
 		return nil
 	}

@@ -48,7 +48,7 @@ func (r *runner) saveDifferences(ctx context.Context) error {
 	const perPage = migration.DifferencesPerPage
 	for count := &r.run.Reconciliation.Differences; len(r.differences) > 0; {
 		job, used := migration.DifferencesJob(*count/perPage), *count%perPage
-		page := service.Progress[[]migration.Difference](r.node.Services.Desk.Records(), r.settings.ID, job)
+		page := service.Progress[[]migration.Difference](r.node.Desk.Records(), r.settings.ID, job)
 		added := min(len(r.differences), perPage-used)
 		if err := r.saveProgress(ctx, job, append(page[:min(used, len(page))], r.differences[:added]...)); err != nil {
 			return err

@@ -49,7 +49,7 @@ func (r *runner) execute(ctx context.Context) error {
 	return r.saveProgress(ctx, migration.RunJob, r.saved)
 }
 
-func (r *runner) now() time.Time { return r.node.Services.Now() }
+func (r *runner) now() time.Time { return r.node.Now() }
 
 func (r *runner) runPhases(ctx context.Context) error {
 	if err := r.checkpoint(ctx); err != nil {

@@ -8,8 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/itsm/integration/connector"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	accessservice "holdfast/backend/itsm/access/service"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/migration/service"
 	"holdfast/backend/remote/ticketapi"
@@ -17,12 +16,12 @@ import (
 
 // session holds what a preview and a run have in common: the connection to the tool and the index of the site.
 type session struct {
-	node      *connector.Connector
+	node      *node
 	state     *record.State
 	settings  migration.Settings
 	tool      ticketapi.Connector
 	tickets   *exchange.APITickets
-	authority integrationservice.Authority
+	authority accessservice.Authority
 }
 
 // connect signs in to the tool, and returns its number of tickets. wait is ticketapi.Options.Wait.
@@ -39,13 +38,13 @@ func (s *session) connect(ctx context.Context, wait func(context.Context, time.D
 
 // space returns the space of the site that receives the tickets.
 func (s *session) space() record.Space {
-	return record.SiteSpace(s.node.SiteFor(s.node.Services.Desk.CommittedRecords(), s.state))
+	return record.SiteSpace(s.node.SiteFor(s.node.Desk.CommittedRecords(), s.state))
 }
 
 // index reads which people and tickets exist, and what the import may do.
 func (s *session) index(ctx context.Context) (err error) {
 	v := s.node.Services
-	s.authority = integrationservice.AuthorityOf(v.Desk.CommittedRecords(), s.state)
+	s.authority = accessservice.AuthorityOf(v.Desk.CommittedRecords(), s.state)
 	s.tickets, err = exchange.NewAPITickets(ctx, s.node.Store, exchange.APIOptions{
 		Settings: s.settings, Space: s.space(), Kinds: v.Desk.Kinds(), Views: s.node.Store,
 		Phase: v.Desk.Phase, Initial: v.Desk.InitialState,
@@ -92,7 +91,7 @@ func (s *session) commit(ctx context.Context, drafts ...record.Draft) error {
 
 // saveProgress commits one of the import's progress records.
 func (s *session) saveProgress(ctx context.Context, job string, value any) error {
-	drafts, err := service.ProgressDrafts(s.node.Services.Desk, s.settings.ID, job, value)
+	drafts, err := service.ProgressDrafts(s.node.Desk, s.settings.ID, job, value)
 	if err != nil {
 		return err
 	}

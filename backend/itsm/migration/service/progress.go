@@ -3,7 +3,7 @@ package service
 import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 )
 
 // Progress returns the content of one of an import's progress records, or the zero value if there is none.

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/site"
 )
@@ -17,7 +17,7 @@ import (
 func chooseReaders(
 	ctx context.Context, r *site.ReadContext, state *record.State, earlier migration.Request, answer string,
 ) (readers string, _ []record.Mutation, _ error) {
-	isRestricted := state.Ref(connection.FieldRestrictTo) != record.ID{}
+	isRestricted := state.Ref(mailmodel.FieldRestrictTo) != record.ID{}
 	switch {
 	case answer == "" && isRestricted:
 		return migration.ReadersTeam, nil, nil
@@ -37,12 +37,12 @@ func chooseReaders(
 	if team.Archived {
 		return "", nil, fault.New(fault.Invalid, Op, i18n.T("migration.teamArchived", "This team is archived. Choose another one."))
 	}
-	return migration.ReadersTeam, []record.Mutation{state.SetMutation(connection.FieldRestrictTo, record.Ref(team.ID))}, nil
+	return migration.ReadersTeam, []record.Mutation{state.SetMutation(mailmodel.FieldRestrictTo, record.Ref(team.ID))}, nil
 }
 
 // lacksReaders reports whether somebody must say who may read an import's tickets before it is run.
 func lacksReaders(state *record.State, request migration.Request) bool {
-	return state.Ref(connection.FieldRestrictTo) == record.ID{} && request.Readers != migration.ReadersAgents
+	return state.Ref(mailmodel.FieldRestrictTo) == record.ID{} && request.Readers != migration.ReadersAgents
 }
 
 // ReadersUnknown returns the error for an import that cannot run until somebody says who may read its tickets.

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/site"
 )

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 )
 
 // Type says which provider or protocol a channel uses.

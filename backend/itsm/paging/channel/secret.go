@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
 )
 
 // AckKeyBytes is the length of the key that signs acknowledgement links and codes.

@@ -1,8 +1,6 @@
 package channel
 
-import (
-	"holdfast/backend/core/i18n"
-)
+import "holdfast/backend/core/i18n"
 
 // DeliveryState says how far a message has come after its provider accepted it.
 type DeliveryState string

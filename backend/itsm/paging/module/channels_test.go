@@ -8,9 +8,9 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/remote/channels/channelstest"
 )
 
@@ -18,7 +18,7 @@ import (
 func saveChannel(t *testing.T, p *apptest.App, s *channelstest.StandIn, senders ...string) string {
 	t.Helper()
 	path := "/channels/" + s.Config.ID.String()
-	apptest.Call[integrationservice.ChannelView](t, p, http.MethodPut, path, s.SaveRequest(senders...))
+	apptest.Call[pagingservice.ChannelView](t, p, http.MethodPut, path, s.SaveRequest(senders...))
 	p.WaitCommitted(t)
 	return path
 }
@@ -74,7 +74,7 @@ func TestAChannelIsSavedAndTestedFromADesktop(t *testing.T) {
 	node.Edit(t, admin, apptest.Fields{"op": "add", "field": "roles", "value": "administrator"})
 	node.WaitCommitted(t)
 	desktop.CatchUpWith(t, node)
-	if !apptest.Post[integrationservice.TestMessageResult](t, desktop, path+"/test", test).Queued {
+	if !apptest.Post[pagingservice.TestMessageResult](t, desktop, path+"/test", test).Queued {
 		t.Error("a desktop that is no emergency sender has the secret")
 	}
 	apptest.AssertContains(t, sms.WaitFor(t, 1)[0].Text, "Test message from Holdfast")
@@ -82,10 +82,10 @@ func TestAChannelIsSavedAndTestedFromADesktop(t *testing.T) {
 	desktop.WaitForText(t, "/records/"+sms.Config.ID.String()+"/traffic", `"bad":true,"answer":"Twilio: undelivered, 30006`)
 
 	saveChannel(t, desktop, sms, identity.DeviceRecord(desktop.Services().Device).String())
-	if apptest.Post[integrationservice.TestMessageResult](t, desktop, path+"/test", test).Queued || len(sms.Received()) != 2 {
+	if apptest.Post[pagingservice.TestMessageResult](t, desktop, path+"/test", test).Queued || len(sms.Received()) != 2 {
 		t.Error("an emergency sender does not send the test message itself")
 	}
-	sent := apptest.Fields{"receipt": apptest.Post[integrationservice.TestMessageResult](t, desktop, path+"/test", test).Receipt}
+	sent := apptest.Fields{"receipt": apptest.Post[pagingservice.TestMessageResult](t, desktop, path+"/test", test).Receipt}
 	for status, want := range map[string]string{"sent": `"accepted"`, "delivered": `"delivered"`, "failed": "30006 Landline"} {
 		sms.Report(2, status)
 		apptest.AssertContains(t, desktop.Request(t, http.MethodPost, path+"/test/status", sent).Body.String(), want)
@@ -108,15 +108,15 @@ func TestAPersonSetsTheirPagingOrder(t *testing.T) {
 	saveChannel(t, p, push)
 	ben := p.As(p.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}, "phone": "+44 7700 900123"}))
 	const path = "/notifications/channels"
-	type steps = []integrationservice.PagingStep
+	type steps = []pagingservice.PagingStep
 	expect := func(want steps) {
 		t.Helper()
-		if got := apptest.Get[integrationservice.PagingOrder](t, ben, path).Effective; !slices.Equal(got, want) {
+		if got := apptest.Get[pagingservice.PagingOrder](t, ben, path).Effective; !slices.Equal(got, want) {
 			t.Errorf("got %v, want %v", got, want)
 		}
 	}
-	byPush := integrationservice.PagingStep{Channel: push.Config.ID.String(), Address: "ben"}
-	bySMS := integrationservice.PagingStep{Channel: sms.Config.ID.String(), Address: "+447700900123"}
+	byPush := pagingservice.PagingStep{Channel: push.Config.ID.String(), Address: "ben"}
+	bySMS := pagingservice.PagingStep{Channel: sms.Config.ID.String(), Address: "+447700900123"}
 	expect(steps{bySMS})
 	bySMS.AfterMinutes = 3
 	assertPutRefused(t, ben, path, apptest.Fields{"steps": steps{bySMS, byPush}}, "Step 2: Enter a delay")

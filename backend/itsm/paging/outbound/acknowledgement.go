@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // AckPath is the URL path below which acknowledgement links are served.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/itsm/people/paging"
 )
 

@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote/channels"
 )
@@ -91,7 +91,7 @@ func (p *Pager) answerLink(r *http.Request, isConfirmed bool) ackResponse {
 	locale := p.desk.LocaleFor(records.Get(sent.Person))
 	response := ackResponse{
 		status: http.StatusOK, locale: locale,
-		heading: strings.TrimSpace(p.desk.NumberOf(incident) + " " + integrationservice.PageTitle(incident, locale)),
+		heading: strings.TrimSpace(p.desk.NumberOf(incident) + " " + pagingservice.PageTitle(incident, locale)),
 	}
 	isOpen, err := p.isPaged(records, incident, sent.Person), records.Err()
 	if isOpen && isConfirmed {

@@ -8,7 +8,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote/channels/channelstest"
 )

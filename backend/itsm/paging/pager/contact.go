@@ -5,7 +5,7 @@ import (
 
 	"holdfast/backend/core/limit"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/outbound"
 )
 
 // Contact is a device's contact with the cluster at one moment.

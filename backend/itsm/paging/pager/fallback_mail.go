@@ -11,9 +11,9 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/continuity/outage"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/site"
 )
 
@@ -21,8 +21,8 @@ import (
 // subscribers, that this device may send through a fallback account because the leader cannot. There are none on the leader, or on a device
 // that is not an emergency sender of such an account.
 func (p *Pager) fallbackMails(r *round) []outbound.Candidate {
-	fallback := integrationservice.Fallback{
-		Accounts: integrationservice.FallbackAccounts(r.active), NoLeaderSince: r.contact.NoLeaderSince, Now: r.now,
+	fallback := pagingservice.Fallback{
+		Accounts: pagingservice.FallbackAccounts(r.active), NoLeaderSince: r.contact.NoLeaderSince, Now: r.now,
 	}
 	if r.contact.IsLeader || !slices.ContainsFunc(fallback.Accounts, func(c channel.Config) bool { return r.isSender(c.ID) }) {
 		return nil
@@ -30,7 +30,7 @@ func (p *Pager) fallbackMails(r *round) []outbound.Candidate {
 	all := fallback.RequesterCandidates(r.records)
 	read := p.Services.NewReadContext()
 	read.Cache = r.records
-	for _, state := range integrationservice.RecentlyEdited(r.records, outage.Kind, r.now.Add(-outbound.AgeMax)) {
+	for _, state := range pagingservice.RecentlyEdited(r.records, outage.Kind, r.now.Add(-outbound.AgeMax)) {
 		if state.Pending > 0 || !fallback.NoLeaderSince.IsZero() {
 			all = append(all, subscriberMails(read, fallback, state)...)
 		}
@@ -40,7 +40,7 @@ func (p *Pager) fallbackMails(r *round) []outbound.Candidate {
 
 // subscriberMails returns the unsent emails to status page subscribers for an outage record's updates of the last outbound.AgeMax, oldest
 // first. People who subscribed after an update was written are left to the leader.
-func subscriberMails(r *site.ReadContext, fallback integrationservice.Fallback, state *record.State) (all []outbound.Candidate) {
+func subscriberMails(r *site.ReadContext, fallback pagingservice.Fallback, state *record.State) (all []outbound.Candidate) {
 	subscribers := continuityservice.Subscribers(r.Cache, continuityservice.AffectedServices(r, state))
 	for _, update := range continuityservice.UpdatesToSend(r.Cache, state, false) {
 		if fallback.Now.Sub(update.At) > outbound.AgeMax {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels/channelstest"
 )
 

@@ -12,8 +12,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/node/healthmonitor"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/itsm/integration/channel"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/scheduler"
 )
@@ -34,7 +34,7 @@ func sendTest(t *testing.T, p *apptest.App, s *channelstest.StandIn) (ask func()
 	t.Helper()
 	p.Clock.Advance(time.Second)
 	path := "/channels/" + s.Config.ID.String() + "/test"
-	sent := apptest.Post[integrationservice.TestMessageResult](t, p, path, apptest.Fields{"to": channelstest.Recipient(s.Config.Type)})
+	sent := apptest.Post[pagingservice.TestMessageResult](t, p, path, apptest.Fields{"to": channelstest.Recipient(s.Config.Type)})
 	return func() { apptest.Post[any](t, p, path+"/status", apptest.Fields{"receipt": sent.Receipt}) }
 }
 

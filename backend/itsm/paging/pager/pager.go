@@ -15,9 +15,9 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
@@ -98,10 +98,10 @@ func (p *Pager) RunOnce(ctx context.Context) error {
 	r := &round{now: p.Services.Now(), device: p.device, committed: p.desk.CommittedRecords(), records: p.desk.Records()}
 	r.active, r.senders = channel.Active(r.committed.Find(channel.Kind, nil)), map[record.ID][]*record.State{}
 	for _, c := range r.active {
-		r.senders[c.ID] = integrationservice.SendersOf(r.committed, c)
+		r.senders[c.ID] = pagingservice.SendersOf(r.committed, c)
 	}
 	if p.IsNode {
-		r.pushAccess = integrationservice.PushAccess(r.committed)
+		r.pushAccess = pagingservice.PushAccess(r.committed)
 	}
 	hasDuty := r.pushAccess != nil || slices.ContainsFunc(r.active, func(c channel.Config) bool { return p.IsNode || r.isSender(c.ID) })
 	p.watch.noticeSleep(time.Now(), r.now)
@@ -117,10 +117,10 @@ func (p *Pager) RunOnce(ctx context.Context) error {
 	if !hasDuty || !r.contact.IsLeader && !isSender {
 		return r.committed.Err()
 	}
-	pages := integrationservice.PageCandidates(r.records, r.active, r.now)
+	pages := pagingservice.PageCandidates(r.records, r.active, r.now)
 	r.addPhones(pages)
-	all := slices.Concat(pages, integrationservice.UpdateCandidates(r.records, r.active, r.now))
-	all = append(all, integrationservice.DrillCandidates(r.committed, r.active, p.device)...)
+	all := slices.Concat(pages, pagingservice.UpdateCandidates(r.records, r.active, r.now))
+	all = append(all, pagingservice.DrillCandidates(r.committed, r.active, p.device)...)
 	attempts := p.dueAttempts(r, append(all, p.fallbackMails(r)...))
 	if err := cmp.Or(r.committed.Err(), r.records.Err()); err != nil {
 		return err // a log that could not be read would make everything look unsent

@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote/channels/channelstest"
 )

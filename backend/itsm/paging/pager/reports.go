@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/ticket"
 )
@@ -64,7 +64,7 @@ func (p *Pager) openInquiries(r *round, candidates []outbound.Candidate) (open [
 	for i := range candidates {
 		tickets[candidates[i].Ticket] = true
 	}
-	for _, incident := range integrationservice.RecentlyEdited(r.records, ticket.Incident, r.now.Add(-outbound.ReportAgeMax)) {
+	for _, incident := range pagingservice.RecentlyEdited(r.records, ticket.Incident, r.now.Add(-outbound.ReportAgeMax)) {
 		tickets[incident.ID] = true
 	}
 	for id := range tickets {

@@ -11,9 +11,9 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote/channels/channelstest"
 )
@@ -59,7 +59,7 @@ func TestAnUndeliveredPageGoesToTheNextChannelAtOnce(t *testing.T) {
 	node.Settle(t)
 	apptest.AssertContains(t, node.Body(t, log), `"delivered"`, `"undelivered"`, "30006 Landline", "Nobody answered")
 	apptest.AssertContains(t, node.Body(t, "/health"), "A page was not delivered", "30006 Landline", "modem: delivered")
-	if pages, _ := integrationservice.Pending(node.Desk().Records(), node.Clock.Now().Add(time.Minute)); pages > 0 {
+	if pages, _ := pagingservice.Pending(node.Desk().Records(), node.Clock.Now().Add(time.Minute)); pages > 0 {
 		t.Error("a message would be repeated, or the step after the delivered one would be sent early")
 	}
 }
@@ -101,7 +101,7 @@ func TestAFailureIsFollowedUpOnceAfterTheLeaderHasStopped(t *testing.T) {
 			restart()
 			ben.WaitCommitted(t)
 			waitForEvents(t, ben, id, "sent undelivered sent")
-			pages, _ := integrationservice.Pending(ben.Desk().Records(), node.Clock.Now())
+			pages, _ := pagingservice.Pending(ben.Desk().Records(), node.Clock.Now())
 			if got := sms.Received(); len(got) != 2 || pages > 0 {
 				t.Errorf("%d pages are pending after %+v", pages, got)
 			}
@@ -132,10 +132,10 @@ func TestAPageGoesToTheOwnNumberThenTheMobileThenTheDesk(t *testing.T) {
 func TestThePushContactIsTheSubjectOfTheToken(t *testing.T) {
 	s := newPushSite(t, apptest.New(t, apptest.Joinable()))
 	for _, contact := range []string{"it@corp.local", "https://localhost", "http://example.org", "IT desk"} {
-		edit := apptest.EditBody(apptest.Fields{"op": "set", "field": connection.FieldPushContact, "value": contact})
+		edit := apptest.EditBody(apptest.Fields{"op": "set", "field": access.FieldPushContact, "value": contact})
 		s.AssertRefused(t, "/records/"+s.access+"/changes", edit, "public domain")
 	}
-	s.Set(t, s.access, connection.FieldPushContact, "mailto:it@example.org")
+	s.Set(t, s.access, access.FieldPushContact, "mailto:it@example.org")
 	s.subscribe(t, s.App, "phone")
 	s.waitForLog(t, reportIncident(t, s.App, apptest.Fields{"title": "All down", "caller_name": "Eva"}), 1)
 	claims, err := base64.RawURLEncoding.DecodeString(strings.Split(s.service.Received("phone")[0].Header.Get("Authorization"), ".")[1])

@@ -8,9 +8,9 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	"holdfast/backend/itsm/integration/pager"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	"holdfast/backend/itsm/paging/pager"
 	"holdfast/backend/remote/channels/channelstest"
 )
 

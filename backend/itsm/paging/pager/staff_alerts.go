@@ -13,9 +13,9 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/wakeup"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/staffalert"
 	staffservice "holdfast/backend/itsm/staffalert/service"
@@ -82,7 +82,7 @@ func (s *staffSender) runOnce(ctx context.Context) error {
 	r := &round{now: p.Services.Now(), device: p.device, committed: p.desk.CommittedRecords(), records: p.desk.Records()}
 	r.active, r.senders = channel.Active(r.committed.Find(channel.Kind, nil)), map[record.ID][]*record.State{}
 	for _, c := range r.active {
-		r.senders[c.ID] = integrationservice.SendersOf(r.committed, c)
+		r.senders[c.ID] = pagingservice.SendersOf(r.committed, c)
 	}
 	s.watch.noticeSleep(time.Now(), r.now)
 	hasChannel := slices.ContainsFunc(r.active, func(c channel.Config) bool { return r.isSender(c.ID) })

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/staffalert"
 	staffservice "holdfast/backend/itsm/staffalert/service"
 )

@@ -15,9 +15,9 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/staffalert"
 	staffservice "holdfast/backend/itsm/staffalert/service"
@@ -143,7 +143,7 @@ func (c *answerCollector) load() {
 	if len(c.using) == 0 {
 		return
 	}
-	for _, incident := range integrationservice.RecentlyEdited(c.records, ticket.Incident, now.Add(-outbound.AgeMax)) {
+	for _, incident := range pagingservice.RecentlyEdited(c.records, ticket.Incident, now.Add(-outbound.AgeMax)) {
 		for _, e := range paging.Log(incident) {
 			if key := p.ackKey(c.records, e.Channel); key != nil && !e.IsUpdate {
 				c.pageCodes = append(c.pageCodes, outbound.AckCode(c.via.Type, key, e.Alert, e.Person))

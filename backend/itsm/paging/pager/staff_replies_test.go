@@ -7,7 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 func TestAReplyAnswersTheLastMessageAndTroubleReachesEveryRealStaffAlert(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/itsm/people/paging"
 	staffservice "holdfast/backend/itsm/staffalert/service"
 	"holdfast/backend/remote/channels/channelstest"

@@ -5,8 +5,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 )
 
 // recordUnreachable logs one failure without a channel for each page that has no route. Only the leader does, because an emergency sender
@@ -17,7 +17,7 @@ func (p *Pager) recordUnreachable(ctx context.Context, r *round, pages []outboun
 	}
 	for i := range pages {
 		c := &pages[i]
-		if c.IsTentative || r.now.Sub(c.Due) > outbound.AgeMax || !integrationservice.IsUnreachable(r.records, c, r.active) {
+		if c.IsTentative || r.now.Sub(c.Due) > outbound.AgeMax || !pagingservice.IsUnreachable(r.records, c, r.active) {
 			continue
 		}
 		if len(p.logByAlert(r.records, r.records.Get(c.Ticket))[c.Alert]) == 0 {

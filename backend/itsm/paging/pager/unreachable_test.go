@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/remote/channels/channelstest"
 )
 
@@ -38,7 +38,7 @@ func TestAPageWithoutAnAddressFailsUntilThePersonHasOne(t *testing.T) {
 	ben, team := addOnCallTeam(t, node, "Ben", apptest.Fields{})
 	id, page := pageTeam(t, node, team), &outbound.Candidate{Person: node.Record(t, ben).ID}
 	for _, active := range [][]channel.Config{nil, {{Type: channel.Slack}}} {
-		if integrationservice.IsUnreachable(node.Desk().Records(), page, active) {
+		if pagingservice.IsUnreachable(node.Desk().Records(), page, active) {
 			t.Errorf("a page fails although none of %v is for pages", active)
 		}
 	}

@@ -10,10 +10,10 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/connection/connectiontest"
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/integrationtest"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/remote/remotetest"
@@ -85,7 +85,7 @@ func TestTwoSendersDeliverAnUpdateOnceAndTheReturningLeaderRepeatsNothing(t *tes
 	node, ben, cem := apptest.NewOffice(t)
 	dora := node.AddDesktop(t, "Dora")
 	laptops := []*apptest.App{ben, cem, dora}
-	mailbox := integrationtest.Connect(t, node, "mailbox", apptest.Fields{
+	mailbox := connectiontest.Connect(t, node, "mailbox", apptest.Fields{
 		"email": "help@northlake.example", "smtp_server": mainServer.Address,
 	})
 	node.Set(t, node.Desk().Having("site", nil)[0].String(), "zone", "Europe/Berlin")

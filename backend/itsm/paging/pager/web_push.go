@@ -5,10 +5,10 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/channels"
 )
@@ -20,27 +20,27 @@ func (r *round) addPhones(pages []outbound.Candidate) {
 		if r.pushAccess == nil || pages[i].IsReplaced {
 			continue
 		}
-		for _, phone := range integrationservice.SubscribedPhones(r.committed, pages[i].Person, r.now) {
-			if latest := r.records.Get(phone.ID); latest == nil || connection.IsRevoked(latest) {
+		for _, phone := range pagingservice.SubscribedPhones(r.committed, pages[i].Person, r.now) {
+			if latest := r.records.Get(phone.ID); latest == nil || access.IsRevoked(latest) {
 				continue // a revocation counts before it is committed
 			}
 			pages[i].Routes = append(pages[i].Routes, outbound.Route{Route: channel.Route{Channel: phone.ID}})
-			r.senders[phone.ID] = integrationservice.PushSenders(r.committed)
+			r.senders[phone.ID] = pagingservice.PushSenders(r.committed)
 		}
 	}
 }
 
 // push sends a page about an incident to a phone and records the result. It drops a subscription that the push service has ended.
-func (p *Pager) push(ctx context.Context, a *outbound.Attempt, access, phone, incident *record.State) {
+func (p *Pager) push(ctx context.Context, a *outbound.Attempt, settings, phone, incident *record.State) {
 	sending, release := remote.WithShutdownGrace(ctx)
 	defer release()
-	client, err := channels.OpenPush(access, p.Secret)
+	client, err := channels.OpenPush(settings, p.Secret)
 	if err == nil {
-		err = client.Send(sending, connection.PushSubscriptionOf(phone), integrationservice.PushMessageOf(a.Candidate, incident, access))
+		err = client.Send(sending, access.PushSubscriptionOf(phone), pagingservice.PushMessageOf(a.Candidate, incident, settings))
 	}
 	p.recordResult(ctx, a, "", err)
 	if fault.Is(err, channels.PushExpired) {
-		err = integrationservice.SavePushSubscription(sending, p.desk, phone, connection.PushSubscription{IsExpired: true})
+		err = pagingservice.SavePushSubscription(sending, p.desk, phone, access.PushSubscription{IsExpired: true})
 		if err != nil {
 			p.Log.Error("an expired push subscription cannot be removed", "phone", phone.ID, "error", err)
 		}

@@ -13,10 +13,11 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
@@ -34,8 +35,8 @@ type pushSite struct {
 func newPushSite(t *testing.T, admin *apptest.App) pushSite {
 	s := pushSite{App: admin, service: channelstest.StartPushService(t), person: admin.Actor().Person}
 	s.access = s.Create(t, connection.KindBrowserAccess, apptest.Fields{
-		"title": "Holdfast", "url": "https://holdfast.test", connection.FieldPhones: true, connection.FieldPhonePush: true,
-		connection.FieldPushHosts: []string{s.service.Host}, connection.FieldCertificate: s.service.Certificate,
+		"title": "Holdfast", "url": "https://holdfast.test", access.FieldPhones: true, access.FieldPhonePush: true,
+		access.FieldPushHosts: []string{s.service.Host}, connection.FieldCertificate: s.service.Certificate,
 	})
 	s.Create(t, "rota", apptest.Fields{
 		"title": "Nights", "members": []record.ID{s.person}, "first_hand_over": time.Now().Add(-time.Hour), "zone": "UTC",
@@ -50,16 +51,16 @@ func subscriptionAt(host, name string) apptest.Fields {
 	}
 }
 
-func pushStatus(t *testing.T, phone *apptest.Phone) integrationservice.PhonePush {
-	return apptest.PhoneData[integrationservice.PhonePush](t, phone, "push")
+func pushStatus(t *testing.T, phone *apptest.Phone) pagingservice.PhonePush {
+	return apptest.PhoneData[pagingservice.PhonePush](t, phone, "push")
 }
 
 // subscribe pairs a phone at a node, and subscribes it under its name.
 func (s pushSite) subscribe(t *testing.T, node *apptest.App, name string) (*apptest.Phone, record.ID) {
 	t.Helper()
 	id := uuid.New()
-	drafts, err := node.Desk().UpsertDrafts(desk.Creation{ID: id, Kind: connection.KindSignInMethod, Fields: map[string]record.Value{
-		"title": record.Text(name), "person": record.Ref(s.person), connection.FieldMethodType: record.Text(connection.MethodPhone),
+	drafts, err := node.Desk().UpsertDrafts(desk.Creation{ID: id, Kind: access.KindSignInMethod, Fields: map[string]record.Value{
+		"title": record.Text(name), "person": record.Ref(s.person), access.FieldMethodType: record.Text(access.MethodPhone),
 	}})
 	if err == nil {
 		_, err = node.Store().Append(t.Context(), drafts...)
@@ -146,9 +147,9 @@ func TestPushRespectsRestrictionsAndTheSettings(t *testing.T) {
 	sendTest := func() string { return phone.Request(t, http.MethodPost, "/phone/push/test", nil).Body.String() }
 	s.service.Respond("phone", http.StatusTemporaryRedirect)
 	apptest.AssertContains(t, sendTest(), "refused the notification (307)")
-	s.CommitEdit(t, s.access, apptest.Fields{"op": "remove", "field": connection.FieldPushHosts, "value": s.service.Host})
+	s.CommitEdit(t, s.access, apptest.Fields{"op": "remove", "field": access.FieldPushHosts, "value": s.service.Host})
 	apptest.AssertContains(t, sendTest(), s.service.Host+" is not allowed")
-	s.CommitEdit(t, s.access, apptest.Fields{"op": "set", "field": connection.FieldPhonePush, "value": false})
+	s.CommitEdit(t, s.access, apptest.Fields{"op": "set", "field": access.FieldPhonePush, "value": false})
 	apptest.AssertContains(t, sendTest(), "Push notifications are not allowed")
 	if len(s.service.Received("phone")) != 2 || len(s.service.Received("message")) > 0 || pushStatus(t, phone).Allowed {
 		t.Error("a redirect was followed, or the settings were ignored")

@@ -14,8 +14,9 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/remote"
 	"holdfast/backend/site"
@@ -75,7 +76,7 @@ func recordTestReport(ctx context.Context, r *site.ReadContext, via record.ID, r
 	if err != nil {
 		return err
 	}
-	return SaveAsOneEdit(ctx, r, drafts)
+	return connectionservice.SaveAsOneEdit(ctx, r, drafts)
 }
 
 // finishedTests returns a channel's accepted, delivered and failed test messages after a time, oldest first, without missed calls. Each

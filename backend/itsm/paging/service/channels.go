@@ -14,8 +14,9 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels"
 	"holdfast/backend/site"
 )
@@ -190,7 +191,7 @@ func SaveChannel(
 		return ChannelView{}, err
 	}
 	if in.Secret != nil {
-		secret, err := SecretDrafts(
+		secret, err := connectionservice.SecretDrafts(
 			r, PlannedChannel(id, c), NewChannelSecret(*in.Secret).Encode(),
 		)
 		if err != nil {
@@ -198,7 +199,7 @@ func SaveChannel(
 		}
 		drafts = append(drafts, secret...)
 	}
-	if err := SaveAsOneEdit(ctx, r, drafts); err != nil {
+	if err := connectionservice.SaveAsOneEdit(ctx, r, drafts); err != nil {
 		return ChannelView{}, err
 	}
 	if state, err = r.Desk.Find("api.saveChannel", id); err != nil {

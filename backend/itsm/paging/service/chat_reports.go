@@ -1,4 +1,4 @@
-package connector
+package service
 
 import (
 	"context"
@@ -6,9 +6,8 @@ import (
 	"time"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/remote/channels"
 )
 
@@ -26,7 +25,7 @@ type awaitedReport struct {
 }
 
 // recordReports asks the provider about the awaited deliveries, and saves each final status. It fails only if saving does.
-func (j *job) recordReports(ctx context.Context, via *channelSession) error {
+func (j chatJob) recordReports(ctx context.Context, via *channelSession) error {
 	maps.DeleteFunc(via.awaited, func(_ record.ID, a *awaitedReport) bool { return time.Since(a.sentAt) > outbound.ReportAgeMax })
 	for id, a := range via.awaited {
 		if time.Since(a.askedAt) < outbound.ReportInterval(time.Since(a.sentAt), j.PollInterval) {
@@ -36,8 +35,8 @@ func (j *job) recordReports(ctx context.Context, via *channelSession) error {
 		if a.askedAt = time.Now(); err != nil || status.State == channel.Accepted {
 			continue
 		}
-		outcome, response := integrationservice.ReportedOutcome(status)
-		if err := j.recordAttempt(ctx, []*record.State{a.delivery}, outcome, response, time.Time{}); err != nil {
+		outcome, response := ReportedOutcome(status)
+		if err := j.RecordAttempt(ctx, []*record.State{a.delivery}, outcome, response, time.Time{}); err != nil {
 			return err
 		}
 		delete(via.awaited, id)

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/plan"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 )
 
 // DrillCandidates returns the message that calls each responder to a running drill. It goes by the person's first route, and by the others

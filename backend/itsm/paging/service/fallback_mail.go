@@ -4,36 +4,21 @@ import (
 	"slices"
 	"time"
 
-	"github.com/google/uuid"
-
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/paging"
 	peopleservice "holdfast/backend/itsm/people/service"
 )
-
-// MailDeliveryID returns the id of the delivery record by which the leader mails a notice.
-func MailDeliveryID(n *notification.Notice) record.ID {
-	return uuid.NewSHA1(n.Source, []byte(n.Person.String()+n.Key()))
-}
-
-// mailDeliveryStatus returns the status, such as waiting or sent, of the email that the leader has queued for a notice, or "" if this
-// device knows of none.
-func mailDeliveryStatus(records *desk.RecordCache, n *notification.Notice) string {
-	if delivery := records.Get(MailDeliveryID(n)); delivery != nil {
-		return delivery.Text(connection.FieldDeliveryStatus)
-	}
-	return ""
-}
 
 // updateMail is one email that a major incident update causes.
 type updateMail struct {
@@ -94,7 +79,7 @@ func (f Fallback) Candidate(records *desk.RecordCache, n *notification.Notice, i
 	if !isTentative && f.NoLeaderSince.IsZero() || IsMailedByFallback(records, n) {
 		return outbound.Candidate{}, false
 	}
-	at, person, status := n.When().Time(), records.Get(n.Person), mailDeliveryStatus(records, n)
+	at, person, status := n.When().Time(), records.Get(n.Person), connectionservice.MailDeliveryStatus(records, n)
 	mayLackDelivery := isTentative || f.NoLeaderSince.Sub(at) < dispatchTime
 	if identity.Address(person) == "" || status != connection.Waiting && (status != "" || !mayLackDelivery) {
 		return outbound.Candidate{}, false

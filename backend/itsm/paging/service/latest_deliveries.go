@@ -6,8 +6,8 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/ticket"
 )

@@ -10,9 +10,10 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/people/paging"
 	peopleservice "holdfast/backend/itsm/people/service"
 )
@@ -65,8 +66,8 @@ func pageCandidate(records *desk.RecordCache, page paging.Page, routes []channel
 	for _, route := range routes {
 		isSameMail := isMailToPerson(route, person, active)
 		c.Routes = append(c.Routes, outbound.Route{
-			Route: route, IsBackup: isSameMail && SendingMailbox(records) != nil,
-			IsSkipped: isSameMail && mailDeliveryStatus(records, &notice) == connection.Sent,
+			Route: route, IsBackup: isSameMail && connectionservice.SendingMailbox(records) != nil,
+			IsSkipped: isSameMail && connectionservice.MailDeliveryStatus(records, &notice) == connection.Sent,
 		})
 	}
 	return c

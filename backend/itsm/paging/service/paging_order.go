@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/site"
 )
 

@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote"
 	"holdfast/backend/remote/channels"
 	"holdfast/backend/site"
@@ -27,44 +27,44 @@ type PhonePush struct {
 func GetPhonePush(ctx context.Context, v *site.Services) (PhonePush, error) {
 	principal, _ := site.PrincipalFrom(ctx)
 	committed, records := v.Desk.CommittedRecords(), v.Desk.Records()
-	access, phone := PushAccess(committed), records.Get(principal.Phone)
-	if access == nil || phone == nil {
+	settings, phone := PushAccess(committed), records.Get(principal.Phone)
+	if settings == nil || phone == nil {
 		return PhonePush{}, cmp.Or(committed.Err(), records.Err())
 	}
-	subscription := connection.PushSubscriptionOf(phone)
+	subscription := access.PushSubscriptionOf(phone)
 	status := PhonePush{Allowed: true, Endpoint: subscription.Endpoint, Expired: subscription.IsExpired}
-	if client, err := channels.OpenPush(access, v.Unseal); err == nil { // a missing key must not fail the phone's sync
+	if client, err := channels.OpenPush(settings, v.Unseal); err == nil { // a missing key must not fail the phone's sync
 		status.PublicKey = client.PublicKey()
 	}
 	return status, nil
 }
 
 // PushTarget returns the committed settings of browser access and the calling phone. It fails unless Web Push is allowed.
-func PushTarget(ctx context.Context, r *site.ReadContext) (access, phone *record.State, err error) {
-	if access = PushAccess(r.Desk.CommittedRecords()); access == nil {
+func PushTarget(ctx context.Context, r *site.ReadContext) (settings, phone *record.State, err error) {
+	if settings = PushAccess(r.Desk.CommittedRecords()); settings == nil {
 		return nil, nil, fault.New(fault.Forbidden, "api.pushTarget", i18n.T(
 			"webPush.notAllowed", "Push notifications are not allowed. Ask an administrator to turn them on.",
 		))
 	}
 	principal, _ := site.PrincipalFrom(ctx)
-	phone, err = r.Find(ctx, connection.KindSignInMethod, principal.Phone.String())
-	return access, phone, err
+	phone, err = r.Find(ctx, access.KindSignInMethod, principal.Phone.String())
+	return settings, phone, err
 }
 
 // TestPhonePush pushes a test notification from this node to the calling phone.
 func TestPhonePush(ctx context.Context, r *site.ReadContext) (PhonePush, error) {
 	const op = "api.testPhonePush"
-	access, phone, err := PushTarget(ctx, r)
+	settings, phone, err := PushTarget(ctx, r)
 	if err != nil {
 		return PhonePush{}, err
 	}
-	subscription, locale := connection.PushSubscriptionOf(phone), site.RequestLocale(ctx)
+	subscription, locale := access.PushSubscriptionOf(phone), site.RequestLocale(ctx)
 	if subscription.Endpoint == "" {
 		return PhonePush{}, fault.New(fault.Conflict, op, i18n.T(
 			"webPush.notSubscribed", "Turn on push notifications on this phone first.",
 		))
 	}
-	client, err := channels.OpenPush(access, r.Unseal)
+	client, err := channels.OpenPush(settings, r.Unseal)
 	if err == nil {
 		err = client.Send(ctx, subscription, channel.PushMessage{
 			Title: locale.Text(i18n.T("webPush.testTitle", "Test notification from Holdfast")),
@@ -78,7 +78,7 @@ func TestPhonePush(ctx context.Context, r *site.ReadContext) (PhonePush, error) 
 			"response", rejection.Response,
 		))
 	case fault.Is(err, channels.PushExpired):
-		saveErr := SavePushSubscription(ctx, r.Desk, phone, connection.PushSubscription{IsExpired: true})
+		saveErr := SavePushSubscription(ctx, r.Desk, phone, access.PushSubscription{IsExpired: true})
 		return PhonePush{}, cmp.Or[error](saveErr, fault.New(fault.Conflict, op, fault.MessageOf(err)))
 	case err != nil:
 		return PhonePush{}, err
@@ -95,11 +95,11 @@ type PhonePushSubscription struct {
 
 // SetPhonePush saves or removes the calling phone's subscription.
 func SetPhonePush(ctx context.Context, r *site.ReadContext, in *PhonePushSubscription) (PhonePush, error) {
-	access, phone, err := PushTarget(ctx, r)
-	var subscription connection.PushSubscription
+	settings, phone, err := PushTarget(ctx, r)
+	var subscription access.PushSubscription
 	if err == nil && in.Endpoint != "" {
-		subscription = connection.PushSubscription{Endpoint: in.Endpoint, PublicKey: in.PublicKey, AuthSecret: in.AuthSecret}
-		err = subscription.Validate(access.Texts(connection.FieldPushHosts))
+		subscription = access.PushSubscription{Endpoint: in.Endpoint, PublicKey: in.PublicKey, AuthSecret: in.AuthSecret}
+		err = subscription.Validate(settings.Texts(access.FieldPushHosts))
 	}
 	if err == nil {
 		err = SavePushSubscription(ctx, r.Desk, phone, subscription)

@@ -8,8 +8,9 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // TrackRecord is what the RecentlyEdited incidents and the test messages show about a channel.
@@ -23,7 +24,7 @@ type TrackRecord struct {
 	FailedAt     time.Time
 	IsTest       bool // the failure is that of a test message
 
-	hasSent bool // the provider has at least accepted a message that counts
+	HasSent bool // the provider has at least accepted a message that counts
 }
 
 // carriesPages reports whether people can be paged through a channel. A chat needs acknowledgement links for that.
@@ -31,11 +32,11 @@ func carriesPages(c channel.Config) bool { return !c.Type.IsChat() || c.AckURL !
 
 // PagingRecords returns the track record of each active channel that carries pages.
 func PagingRecords(records *desk.RecordCache, now time.Time) []TrackRecord {
-	return slices.DeleteFunc(trackRecords(records, now), func(track TrackRecord) bool { return !carriesPages(track.Channel) })
+	return slices.DeleteFunc(TrackRecords(records, now), func(track TrackRecord) bool { return !carriesPages(track.Channel) })
 }
 
-// trackRecords returns the track record of each active channel.
-func trackRecords(records *desk.RecordCache, now time.Time) (all []TrackRecord) {
+// TrackRecords returns the track record of each active channel.
+func TrackRecords(records *desk.RecordCache, now time.Time) (all []TrackRecord) {
 	active := channel.Active(records.Find(channel.Kind, nil))
 	if len(active) == 0 {
 		return nil
@@ -49,9 +50,9 @@ func trackRecords(records *desk.RecordCache, now time.Time) (all []TrackRecord) 
 			case d.isFailedTest():
 				track = TrackRecord{Channel: c, Since: d.At}
 			case d.hasArrived:
-				track.LastDelivery, track.hasSent = d.At, true
+				track.LastDelivery, track.HasSent = d.At, true
 			case !d.isFailure():
-				track.hasSent = true
+				track.HasSent = true
 			}
 		}
 		if failure, hasFailed := failures[c.ID]; hasFailed {
@@ -68,7 +69,7 @@ func configuredAt(records *desk.RecordCache, state *record.State) (last time.Tim
 		last = clock.Later(last, state.Origin(field).At.Time())
 	}
 	if secret := records.Get(connection.SecretID(state.ID)); secret != nil {
-		last = clock.Later(last, secretOrigin(records, secret).At.Time())
+		last = clock.Later(last, connectionservice.SecretOrigin(records, secret).At.Time())
 	}
 	return last
 }

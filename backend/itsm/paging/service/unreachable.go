@@ -7,8 +7,9 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
+	connectionservice "holdfast/backend/itsm/connection/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/people/paging"
 )
 
@@ -19,7 +20,7 @@ func IsUnreachable(records *desk.RecordCache, page *outbound.Candidate, active [
 		return false
 	}
 	person := records.Get(page.Person)
-	return identity.Address(person) == "" || SendingMailbox(records) == nil ||
+	return identity.Address(person) == "" || connectionservice.SendingMailbox(records) == nil ||
 		slices.ContainsFunc(active, func(c channel.Config) bool { return !channel.NumberProblem(person, c).IsZero() })
 }
 

@@ -6,30 +6,19 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/connection"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	"holdfast/backend/itsm/continuity/major"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/paging"
-	peopleservice "holdfast/backend/itsm/people/service"
 )
 
-// isUnsent reports whether a notice has not been sent to its person yet: its edit is tentative or its email is queued, and no emergency
+// IsUnsent reports whether a notice has not been sent to its person yet: its edit is tentative or its email is queued, and no emergency
 // sender (a designated laptop) has mailed it through the fallback email account.
-func isUnsent(records *desk.RecordCache, n *notification.Notice) bool {
-	return (records.Desk().IsTentative(n.Source, n.Edit) || mailDeliveryStatus(records, n) == connection.Waiting) &&
+func IsUnsent(records *desk.RecordCache, n *notification.Notice) bool {
+	return (records.Desk().IsTentative(n.Source, n.Edit) || connectionservice.MailDeliveryStatus(records, n) == connection.Waiting) &&
 		!IsMailedByFallback(records, n)
-}
-
-// UnsentReplies returns the ids of the replies that have not been sent to a ticket's requester yet, because they are uncommitted or their
-// email is queued. Read errors are kept for records.Err.
-func UnsentReplies(records *desk.RecordCache, ticket *record.State, now time.Time) (items []record.ID) {
-	for _, n := range peopleservice.CurrentNotices(records, ticket, now) {
-		if n.Occasion == notification.Answer && isUnsent(records, &n) {
-			items = append(items, n.Item)
-		}
-	}
-	return items
 }
 
 // UnsentUpdate names the recipients for whom a major incident update has yet to leave.
@@ -53,7 +42,7 @@ func UnsentUpdates(records *desk.RecordCache, majorIncident *record.State, now t
 		if posted.Tickets > 0 && (isTentative || isAnyMailWaiting) { // finding the emails reads all of the incident's tickets
 			mails := mailsOf(records, &u, now)
 			unsent.Requesters = isTentative && len(mails) == 0 ||
-				slices.ContainsFunc(mails, func(mail updateMail) bool { return isUnsent(records, &mail.Notice) })
+				slices.ContainsFunc(mails, func(mail updateMail) bool { return IsUnsent(records, &mail.Notice) })
 		}
 		sent := sentEntries(records, u.incident.ID, u.alertID())
 		for i := range candidates {

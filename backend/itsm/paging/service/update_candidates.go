@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/continuity/major"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 	"holdfast/backend/itsm/people/notification"
 )
 

@@ -10,23 +10,24 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/itsm/integration/channel"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/integration/outbound"
+	"holdfast/backend/itsm/access"
+	accessservice "holdfast/backend/itsm/access/service"
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/itsm/paging/outbound"
 )
 
 // PushAccess returns the settings of browser access if they allow Web Push, and otherwise nil.
 func PushAccess(records *desk.RecordCache) *record.State {
-	if access := ActiveBrowserAccess(records); connection.AllowsPhones(access) && access.Shown(connection.FieldPhonePush).AsFlag() {
-		return access
+	if settings := accessservice.ActiveBrowserAccess(records); access.AllowsPhones(settings) && settings.Shown(access.FieldPhonePush).AsFlag() {
+		return settings
 	}
 	return nil
 }
 
 // SubscribedPhones returns those of a person's active phones that have a push subscription.
 func SubscribedPhones(records *desk.RecordCache, person record.ID, now time.Time) []*record.State {
-	return slices.DeleteFunc(ActivePhones(records, person, now), func(phone *record.State) bool {
-		return connection.PushSubscriptionOf(phone).Endpoint == ""
+	return slices.DeleteFunc(accessservice.ActivePhones(records, person, now), func(phone *record.State) bool {
+		return access.PushSubscriptionOf(phone).Endpoint == ""
 	})
 }
 
@@ -43,24 +44,24 @@ func PushSenders(records *desk.RecordCache) []*record.State {
 
 // PushMessageOf returns the payload for a page. It has no content of a restricted incident even if the settings in access allow such
 // records on phones, because a notification shows on the lock screen.
-func PushMessageOf(page *outbound.Candidate, incident, access *record.State) channel.PushMessage {
+func PushMessageOf(page *outbound.Candidate, incident, settings *record.State) channel.PushMessage {
 	pushed := &channel.PushedPage{ID: page.Alert.String(), Incident: incident.ID.String(), At: page.Due}
 	if incident.RestrictedTo() == (record.ID{}) {
 		pushed.Description = markdown.PlainText(incident.Text(trait.FieldDescription))
 	} else {
-		pushed.IsWithheld = !access.Shown(connection.FieldPhoneRestricted).AsFlag()
+		pushed.IsWithheld = !settings.Shown(access.FieldPhoneRestricted).AsFlag()
 	}
 	return channel.PushMessage{Title: page.Title, Text: page.Text, Page: pushed}
 }
 
 // SavePushSubscription replaces a phone's subscription by a system edit, which only a node may make. The leader discards the edit if the
 // subscription has changed since phone was read, so the expiry of an old subscription never removes a new one.
-func SavePushSubscription(ctx context.Context, d *desk.Desk, phone *record.State, s connection.PushSubscription) error {
-	if connection.PushSubscriptionOf(phone) == s {
+func SavePushSubscription(ctx context.Context, d *desk.Desk, phone *record.State, s access.PushSubscription) error {
+	if access.PushSubscriptionOf(phone) == s {
 		return nil
 	}
 	_, err := d.Store().Append(ctx, desk.SystemDraft(phone.Space, desk.ActionUpsert, []record.Mutation{
-		phone.SetMutation(connection.FieldPushSubscription, s.Encode()),
+		phone.SetMutation(access.FieldPushSubscription, s.Encode()),
 	}))
 	return err
 }

@@ -11,7 +11,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
 	"holdfast/backend/site/readmarks"
@@ -177,8 +177,8 @@ func TestInboxIgnoresImportsAndWhatPrecedesTheUpgrade(t *testing.T) {
 }
 
 func TestInboxHasEmailedTickets(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
-	o.Receive(t, integrationtest.Message("eva@northlake.example", "Subject: VPN", "It drops"))
+	o := mailtest.NewMailSite(t)
+	o.Receive(t, mailtest.Message("eva@northlake.example", "Subject: VPN", "It drops"))
 	if got := expectInbox(t, o.App, "VPN queued open*")[0]; got.Text != "It drops" {
 		t.Errorf("%+v", got)
 	}

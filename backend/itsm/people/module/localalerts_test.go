@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	peopleapi "holdfast/backend/itsm/people/httpapi"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/paging"
@@ -100,7 +100,7 @@ func TestLaptopPagesAndEscalatesWithoutALeader(t *testing.T) {
 	}
 
 	var texts []string
-	for _, candidate := range integrationservice.PageCandidates(ben.Desk().Records(), nil, ben.Clock.Now()) {
+	for _, candidate := range pagingservice.PageCandidates(ben.Desk().Records(), nil, ben.Clock.Now()) {
 		texts = append(texts, candidate.Text)
 	}
 	apptest.AssertContains(

@@ -13,14 +13,14 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/format/mail"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/itsm/people/notification"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
 )
 
 func TestQuietHoursHoldEverythingButPages(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p, now := o.App, o.Clock.Now().UTC()
 	me := p.Actor().Person.String()
 	ben := p.Create(t, "person", apptest.Fields{
@@ -57,7 +57,7 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 		got.News[0].Occasion != notification.Page {
 		t.Errorf("%+v", got)
 	}
-	o.Receive(t, integrationtest.Message("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))
+	o.Receive(t, mailtest.Message("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))
 	apptest.AssertContains(t, p.Desk().Records().Get(uuid.MustParse(critical)).Ref("assignee").String(), ben)
 	o.Clock.Advance(time.Hour)
 	waittest.For(t, "at least 7 sent deliveries", func() (any, bool) {

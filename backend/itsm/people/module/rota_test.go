@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
 )
@@ -22,7 +22,7 @@ func titlesOfRefs(refs []site.Ref) string {
 }
 
 func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p, ids := o.App, map[string]string{"Ana": o.Actor().Person.String()}
 	for _, name := range []string{"Ben", "Cem", "Abe"} {
 		email := strings.ToLower(name) + "@northlake.example"

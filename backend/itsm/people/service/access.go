@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/access"
 	"holdfast/backend/itsm/monitoring/alert"
 	"holdfast/backend/site"
 )
@@ -143,12 +143,12 @@ func usedDevices(r *site.ReadContext, person record.ID, teams []Membership) []Us
 // heldTokens returns the API tokens that act as a person.
 func heldTokens(r *site.ReadContext, person record.ID) []HeldToken {
 	tokens := []HeldToken{}
-	for _, token := range r.Cache.Find(connection.KindToken, nil) {
-		if until := token.Time(alert.FieldTokenUntil); token.Ref(connection.FieldActsAs) == person {
+	for _, token := range r.Cache.Find(access.KindToken, nil) {
+		if until := token.Time(alert.FieldTokenUntil); token.Ref(access.FieldActsAs) == person {
 			tokens = append(tokens, HeldToken{
-				Token: *r.Ref(token.ID), Write: token.Text(connection.FieldRights) == connection.ReadWrite,
-				Kinds:      append([]string{}, token.Texts(connection.FieldTokenKinds)...),
-				Restricted: token.Shown(connection.FieldSeesRestricted).AsFlag(), Until: until, Expired: !until.After(r.AsOf),
+				Token: *r.Ref(token.ID), Write: token.Text(access.FieldRights) == access.ReadWrite,
+				Kinds:      append([]string{}, token.Texts(access.FieldTokenKinds)...),
+				Restricted: token.Shown(access.FieldSeesRestricted).AsFlag(), Until: until, Expired: !until.After(r.AsOf),
 			})
 		}
 	}

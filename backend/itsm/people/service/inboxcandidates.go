@@ -13,9 +13,10 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/continuity/major"
-	"holdfast/backend/itsm/integration/connection"
 	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/itsm/mail/mailmodel"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
 )
@@ -79,8 +80,8 @@ func (in *inboxReader) candidates() []record.ID {
 
 // notedByEmail returns the records on which recent emails became notes. That finds the archived ones, which the lists leave out.
 func (in *inboxReader) notedByEmail(recent map[string][]query.Range) (records []record.ID) {
-	mails := in.Tables.For(connection.KindMail)
-	ids, err := mails.Select(query.Request{Filters: map[string][]string{connection.FieldOutcome: {connection.Noted}}, Ranges: recent})
+	mails := in.Tables.For(mailmodel.KindMail)
+	ids, err := mails.Select(query.Request{Filters: map[string][]string{mailmodel.FieldOutcome: {mailmodel.Noted}}, Ranges: recent})
 	in.Cache.Fail(err)
 	for _, row := range in.editedRows(mails, ids) {
 		records = append(records, site.ListedRef(mails, &row, connection.FieldAbout))

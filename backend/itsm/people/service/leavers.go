@@ -17,8 +17,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/access"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/integration/connection"
 )
 
 // maxLeaverAge is how long after a deactivation a checklist is still created. A checklist that is configured later is not for everybody
@@ -128,8 +128,8 @@ func leaverAccess(s *desk.RecordCache, person record.ID, locale i18n.Locale) (li
 			))
 		}
 	}
-	for _, token := range s.Find(connection.KindToken, nil) {
-		if token.Ref(connection.FieldActsAs) == person {
+	for _, token := range s.Find(access.KindToken, nil) {
+		if token.Ref(access.FieldActsAs) == person {
 			add(i18n.T(
 				"people.leaverToken", "API token: {{.name}} (no longer works; archive it, or choose another person and renew it)", "name",
 				token.Text(trait.FieldTitle),

@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	integrationservice "holdfast/backend/itsm/integration/service"
+	connectionservice "holdfast/backend/itsm/connection/service"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -64,7 +64,7 @@ func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodGet, "/report-delivery", "report-delivery", "Check whether scheduled reports can be emailed",
 		web.WithReadContext(s, func(_ context.Context, r *site.ReadContext, _ *web.None) (ReportDelivery, error) {
-			return ReportDelivery{CanSend: integrationservice.HasOutgoingMailbox(r.Cache)}, nil
+			return ReportDelivery{CanSend: connectionservice.HasOutgoingMailbox(r.Cache)}, nil
 		}),
 	)
 

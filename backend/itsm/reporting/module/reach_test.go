@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/site"
 )
@@ -64,7 +64,7 @@ func TestRatiosDivideTwoMeasuresWithTheirOwnConditions(t *testing.T) {
 }
 
 func TestAScheduledRatioIsMailed(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	for _, model := range []string{"Slim", "Wide"} {
 		o.Create(t, "asset", apptest.Fields{"name": model, "class": "laptop", "model": model})
 	}

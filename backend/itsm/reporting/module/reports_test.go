@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
@@ -74,10 +74,10 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 }
 
 func TestASurveyAndAReportByMail(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	p := o.App
 	lead := p.Create(t, "person", apptest.Fields{"title": "Lea", "email": "lea@northlake.example"})
-	id := o.Receive(t, integrationtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
+	id := o.Receive(t, mailtest.Message("eva@k.example", "Subject: Scanner", "It jams"))[0].ID.String()
 	p.Set(t, id, "team", p.Create(t, "team", apptest.Fields{"title": "Desk", "team_lead": lead}))
 	p.Resolve(t, id, p.Create(t, "service", apptest.Fields{"title": "Scanning"}))
 	p.Transition(t, id, "closed")
@@ -88,8 +88,8 @@ func TestASurveyAndAReportByMail(t *testing.T) {
 		}
 	}
 	all := o.Receive(
-		t, integrationtest.Message("eva@k.example", answer, "1"), integrationtest.Message("eva@k.example", answer, "2 - too slow"),
-		integrationtest.Message("eva@k.example", answer, "3 more jam"),
+		t, mailtest.Message("eva@k.example", answer, "1"), mailtest.Message("eva@k.example", answer, "2 - too slow"),
+		mailtest.Message("eva@k.example", answer, "3 more jam"),
 	)
 	if tasks, _ := p.Desk().Tasks(p.Record(t, id).ID); len(all) != 2 || len(tasks) != 1 || tasks[0].Ref("assignee").String() != lead {
 		t.Fatalf("%d tickets, %d tasks", len(all), len(tasks))

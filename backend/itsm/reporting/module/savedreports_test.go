@@ -10,12 +10,12 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/integration/integrationtest"
+	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/itsm/reporting"
 )
 
 func TestAScheduledReportOfAnyKindIsMailedWithItsOptions(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	apptest.AssertContains(t, o.Body(t, "/report-delivery"), `"canSend":true`)
 	for _, asset := range [][3]string{
 		{"Acme", "Slim", "2020-03-01"}, {"Acme", "Slim", "2020-03-31"}, {"Acme", "Wide", "2020-03-15"}, {"Acme", "Later", "2020-04-01"},
@@ -77,7 +77,7 @@ func TestAReportThatAnOlderLeaderWouldMisreadGetsAScheduleThatItSkips(t *testing
 }
 
 func TestAReportIsMailedInItsOwnLanguage(t *testing.T) {
-	o := integrationtest.NewMailSite(t)
+	o := mailtest.NewMailSite(t)
 	o.Create(t, "report", apptest.Fields{
 		"title": "Tickets", "figure": "created", "report_schedule": "last_month", "report_format": "csv", "language": "de",
 		"watchers": []string{o.Create(t, "person", apptest.Fields{"title": "Lea", "email": "lea@northlake.example"})},

@@ -14,7 +14,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf/pdftest"
-	"holdfast/backend/itsm/integration/integrationconfig"
+	"holdfast/backend/itsm/mail/mailconfig"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
@@ -149,7 +149,7 @@ func TestTheServiceReport(t *testing.T) {
 	t.Run("logo", func(t *testing.T) {
 		const picture = "/Subtype /Image"
 		apptest.AssertOmits(t, p.Body(t, septemberReport), picture)
-		p.PublishFile(t, integrationconfig.BrandingFile, "logo: "+strconv.Quote(integrationconfig.EncodeLogo(apptest.PNG(t)))+"\n")
+		p.PublishFile(t, mailconfig.BrandingFile, "logo: "+strconv.Quote(mailconfig.EncodeLogo(apptest.PNG(t)))+"\n")
 		for _, path := range []string{septemberReport, "/records/" + p.mail + "/paper"} {
 			if !strings.Contains(p.Body(t, path), picture) {
 				t.Errorf("%s has no logo", path)

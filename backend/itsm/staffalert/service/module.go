@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/staffalert"
 	"holdfast/backend/site"
 )
@@ -109,5 +109,5 @@ func Collecting(records *desk.RecordCache, now time.Time) (alerts []*staffalert.
 
 // Recent returns the records of the staff alerts that may still collect answers, oldest first.
 func Recent(records *desk.RecordCache, now time.Time) []*record.State {
-	return integrationservice.RecentlyEdited(records, staffalert.Kind, now.Add(-staffalert.AnswerTime))
+	return pagingservice.RecentlyEdited(records, staffalert.Kind, now.Add(-staffalert.AnswerTime))
 }

@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/catalog"
-	"holdfast/backend/itsm/integration/channel"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/paging/channel"
+	pagingservice "holdfast/backend/itsm/paging/service"
 	"holdfast/backend/itsm/staffalert"
 	"holdfast/backend/site"
 )
@@ -89,7 +89,7 @@ func obstacle(r *site.ReadContext, id record.ID) i18n.Text {
 	if len(active) == 0 {
 		return i18n.T("staffAlert.channelInactive", "This channel is paused, archived or not synced yet. Use another channel.")
 	}
-	senders := integrationservice.SendersOf(committed, active[0])
+	senders := pagingservice.SendersOf(committed, active[0])
 	if (r.IsOutage() || active[0].Type == channel.Modem) && len(r.NamesInReach(senders)) == 0 {
 		return i18n.T(
 			"staffAlert.noSender",

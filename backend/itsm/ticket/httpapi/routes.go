@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"holdfast/backend/engine/trait"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
@@ -17,11 +17,11 @@ func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/emails", "send-ticket-email",
 		"Send a reply to chosen recipients, a forward, or a message of a side conversation",
-		web.WithRecordAndBody(s, site.AnyKind, integrationservice.SendEmail),
+		web.WithRecordAndBody(s, site.AnyKind, mailservice.SendEmail),
 	)
 	web.Handle(
 		router, http.MethodGet, "/tickets/supplier-contacts", "list-supplier-contacts",
-		"List the email addresses of suppliers and their contacts", web.WithoutInput(s, integrationservice.ListSupplierContacts),
+		"List the email addresses of suppliers and their contacts", web.WithoutInput(s, mailservice.ListSupplierContacts),
 	)
 
 	web.Handle(
@@ -61,10 +61,10 @@ func register(router *web.Router, s *web.Server) {
 
 	web.HandlePhoneData(router, "jobs", "Get the person's tickets and tasks with their visits",
 		func(_ context.Context, v *site.Services) (ticketservice.PhoneJobs, error) {
-			return ticketservice.BuildPhoneJobs(v, integrationservice.PhoneReplyRecipients)
+			return ticketservice.BuildPhoneJobs(v, mailservice.PhoneReplyRecipients)
 		})
 	web.HandlePhoneAction(router, "note", "Add an internal note to a job", ticketservice.NoteFromPhone)
-	web.HandlePhoneAction(router, "reply", "Reply to a ticket's requester and the other participants", integrationservice.ReplyFromPhone)
+	web.HandlePhoneAction(router, "reply", "Reply to a ticket's requester and the other participants", mailservice.ReplyFromPhone)
 	web.HandlePhoneAction(router, "photo", "Attach a photo to a job", ticketservice.PhotoFromPhone)
 	web.HandlePhoneAction(router, "signature", "Attach a customer's signature to a job", ticketservice.SignatureFromPhone)
 	web.HandlePhoneAction(router, "start-visit", "Create a visit with its departure or arrival", ticketservice.StartVisitFromPhone)

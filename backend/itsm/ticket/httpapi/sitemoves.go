@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	relocation "holdfast/backend/itsm/relocation/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
@@ -30,5 +30,5 @@ func moveTicket(ctx context.Context, r *site.ReadContext, state *record.State, i
 	if err != nil {
 		return ticketservice.TicketView{}, err
 	}
-	return integrationservice.BuildTicketView(ctx, r.Services, state)
+	return mailservice.BuildTicketView(ctx, r.Services, state)
 }

@@ -5,7 +5,7 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -33,7 +33,7 @@ type entryInput struct {
 }
 
 func getTicket(ctx context.Context, r *site.ReadContext, state *record.State) (ticketservice.TicketView, error) {
-	return integrationservice.BuildTicketView(ctx, r.Services, state)
+	return mailservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // startTicket moves a ticket out of its initial status, if its workflow allows that without further input.
@@ -42,7 +42,7 @@ func startTicket(ctx context.Context, r *site.ReadContext, state *record.State, 
 	if err != nil {
 		return ticketservice.TicketView{}, err
 	}
-	return integrationservice.BuildTicketView(ctx, r.Services, state)
+	return mailservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // takeTicket claims a ticket for the user, on the condition that its assignee is still the one that the client saw.
@@ -56,7 +56,7 @@ func takeTicket(ctx context.Context, r *site.ReadContext, state *record.State, i
 	if state, err = r.Desk.Claim(ctx, r.Actor, state.ID, expected); err != nil {
 		return ticketservice.TicketView{}, err
 	}
-	return integrationservice.BuildTicketView(ctx, r.Services, state)
+	return mailservice.BuildTicketView(ctx, r.Services, state)
 }
 
 // addEntry returns a handler that saves a reply or an internal note with its files on a ticket, and returns the updated ticket. field names
@@ -81,6 +81,6 @@ func addEntry(s *web.Server, field string) func(context.Context, *entryInput) (*
 		if state, err = r.Desk.Edit(ctx, r.Actor, intent); err != nil {
 			return view, err
 		}
-		return integrationservice.BuildTicketView(ctx, r.Services, state)
+		return mailservice.BuildTicketView(ctx, r.Services, state)
 	})
 }

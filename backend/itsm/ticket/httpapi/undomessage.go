@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/engine/record"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -16,6 +16,6 @@ type undoMessageInput struct {
 
 func undoMessage(
 	ctx context.Context, r *site.ReadContext, state *record.State, in *undoMessageInput,
-) (integrationservice.UndoneMessage, error) {
-	return integrationservice.UndoMessage(ctx, r, state, in.Item)
+) (mailservice.UndoneMessage, error) {
+	return mailservice.UndoMessage(ctx, r, state, in.Item)
 }

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/asset"
 	assetservice "holdfast/backend/itsm/asset/service"
-	integrationservice "holdfast/backend/itsm/integration/service"
+	mailservice "holdfast/backend/itsm/mail/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
@@ -171,7 +171,7 @@ func TestPhoneReplyGoesToAllAndStartsWork(t *testing.T) {
 	id := p.CreateIncident(t, apptest.Fields{"caller": eva, "assignee": c.me})
 	p.Settle(t)
 	apptest.Post[ticketservice.TicketView](t, p, "/tickets/"+id+
-		"/emails", integrationservice.EmailRequest{Text: "Received", Recipients: site.Recipients{
+		"/emails", mailservice.EmailRequest{Text: "Received", Recipients: site.Recipients{
 		To: []site.Recipient{{Address: "eva@example.org"}}, Cc: []site.Recipient{{Address: "gate@example.org"}},
 	}})
 	c.sendTwice("note", id, apptest.Fields{"text": "Bring a ladder"})

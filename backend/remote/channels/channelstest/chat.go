@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 var (

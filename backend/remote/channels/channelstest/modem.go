@@ -14,7 +14,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/format/sms"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 const (

@@ -17,7 +17,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // Message is a notification as its recipient gets it.

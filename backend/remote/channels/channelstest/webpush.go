@@ -18,7 +18,7 @@ import (
 	"sync"
 	"testing"
 
-	"holdfast/backend/itsm/integration/channel"
+	"holdfast/backend/itsm/paging/channel"
 )
 
 // The browser's keys in the example of RFC 8291.
