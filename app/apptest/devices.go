@@ -69,11 +69,11 @@ func (a *App) AddDesktop(t testing.TB, person string) *App {
 	return other
 }
 
-// AddOutdatedNode enrols a node that reports release 0.2, and waits until a knows that. The site must have been created with [Joinable].
+// AddOutdatedNode enrols a node that reports release 0.4, and waits until a knows that. The site must have been created with [Joinable].
 func (a *App) AddOutdatedNode(t testing.TB) {
 	t.Helper()
 	invite := a.invite(t, "node")
-	node := openAs(t, t.TempDir(), program.Node, a.Clock, "0.2.0")
+	node := openAs(t, t.TempDir(), program.Node, a.Clock, "0.4.0")
 	// Join blocks until the node's first sync, which the test does not need, so it runs in the background.
 	joined := make(chan struct{})
 	go func() {
@@ -83,7 +83,7 @@ func (a *App) AddOutdatedNode(t testing.TB) {
 		}
 	}()
 	t.Cleanup(func() { <-joined })
-	waittest.True(t, "the outdated node", func() bool { return !a.Desk().Features().IsOn(feature.Feature{Since: "0.3.0"}) })
+	waittest.True(t, "the outdated node", func() bool { return !a.Desk().Features().IsOn(feature.Feature{Since: "0.5.0"}) })
 }
 
 // invite returns the invitation for a new device with a role. a must be the founder of a joinable site.

@@ -107,7 +107,7 @@ func (s *Service) versionOf(device *record.State) string {
 // olderNodeChecks warns about a connected node with an older version. Edits that it does not understand stay pending, and nothing else
 // would explain why.
 func (s *Service) olderNodeChecks(peers []syncer.PeerStatus) []site.Check {
-	names, warning := s.replica.Features(s.syncer, peers).Connected().OlderNodes()
+	names, warning := s.replica.Features(s.syncer, peers).OlderNodes()
 	if len(names) == 0 {
 		return nil
 	}

@@ -3,7 +3,6 @@
 package feature
 
 import (
-	"cmp"
 	"slices"
 
 	"golang.org/x/mod/semver"
@@ -14,14 +13,13 @@ import (
 
 // Feature is something that nodes of earlier releases do not support. The zero Feature is always on.
 type Feature struct {
-	// Since is the first release that supports it, such as "0.3.0". Its pre-releases count too.
+	// Since is the first release that supports it, such as "0.5.0". Its pre-releases count too.
 	Since string
-	// Refusal and Code say that the feature is off. They default to a general sentence and fault.NewerFormat.
+	// Refusal says that the feature is off. It defaults to a general sentence.
 	Refusal i18n.Text
-	Code    fault.Code
 }
 
-// Node is another current sync node, with the version that it last ran. The first release and development builds report none.
+// Node is another current sync node, with the version that it last ran. Development builds report none.
 type Node struct {
 	Name, Version string
 	IsConnected   bool
@@ -36,30 +34,21 @@ type Gate struct {
 // IsOn reports whether every node supports a feature.
 func (g Gate) IsOn(f Feature) bool { return len(g.awaited(f)) == 0 }
 
-// WhyOff explains that a feature is off, and names the nodes that it waits for. It returns the empty text if the feature is on.
-func (g Gate) WhyOff(f Feature) i18n.Text {
+// Require fails with fault.NewerFormat on behalf of op if a feature is off, and names the nodes that it waits for.
+func (g Gate) Require(op string, f Feature) error {
+	awaited := g.awaited(f)
+	if len(awaited) == 0 {
+		return nil
+	}
 	if f.Refusal.IsZero() {
 		f.Refusal = i18n.T("feature.off", "This cannot be saved until all sync nodes are upgraded. Ask an administrator to upgrade them.")
 	}
-	return naming(f.Refusal, g.awaited(f))
+	return fault.New(fault.NewerFormat, op, naming(f.Refusal, awaited))
 }
 
-// Require fails on behalf of op, with the text of WhyOff, if a feature is off.
-func (g Gate) Require(op string, f Feature) error {
-	if g.IsOn(f) {
-		return nil
-	}
-	return fault.New(cmp.Or(f.Code, fault.NewerFormat), op, g.WhyOff(f))
-}
-
-// Connected returns a gate that disregards the nodes to which this device is not connected.
-func (g Gate) Connected() Gate {
-	g.Nodes = slices.DeleteFunc(slices.Clone(g.Nodes), func(n Node) bool { return !n.IsConnected })
-	return g
-}
-
-// OlderNodes names the nodes that run an older version than this device, and returns the warning about them.
+// OlderNodes names the connected nodes that run an older version than this device, and returns the warning about them.
 func (g Gate) OlderNodes() (names []string, warning i18n.Text) {
+	g.Nodes = slices.DeleteFunc(slices.Clone(g.Nodes), func(n Node) bool { return !n.IsConnected })
 	names = g.nodesBefore(g.OwnVersion)
 	return names, naming(i18n.T(
 		"feature.olderNode",
@@ -71,7 +60,7 @@ func (g Gate) OlderNodes() (names []string, warning i18n.Text) {
 func (g Gate) awaited(f Feature) []string { return g.nodesBefore(f.Since + "-0") }
 
 // nodesBefore returns the sorted names of the nodes that precede a version, or none if it is not a version number. A node without a
-// version counts as the first release, unless this program is a development build itself.
+// version counts as too old, unless this program is a development build itself.
 func (g Gate) nodesBefore(version string) (names []string) {
 	for _, n := range g.Nodes {
 		if (n.Version != "" || semver.IsValid("v"+g.OwnVersion)) && semver.Compare("v"+n.Version, "v"+version) < 0 {

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/core/i18n"
 )
 
-var mixed = Gate{OwnVersion: "0.4.0", Nodes: []Node{
-	{Name: "Roof", Version: "0.3.0", IsConnected: true}, {Name: "Basement", Version: "0.2.0"}, {Name: "Lab", Version: "0.4.0+abc"},
+var mixed = Gate{OwnVersion: "0.6.0", Nodes: []Node{
+	{Name: "Roof", Version: "0.5.0", IsConnected: true}, {Name: "Basement", Version: "0.4.0"}, {Name: "Lab", Version: "0.6.0+abc"},
 }}
 
 func TestAFeatureIsOnOnceANodeRunsItsRelease(t *testing.T) {
@@ -18,32 +18,30 @@ func TestAFeatureIsOnOnceANodeRunsItsRelease(t *testing.T) {
 		since, node, own string
 		want             bool
 	}{
-		{"0.3.0", "0.2.0+95f1380a", "0.3.0", false}, {"0.3.0", "0.2.0", "dev", false}, {"0.3.0", "", "0.3.0+abc", false},
-		{"0.3.0", "", "dev", true}, {"0.3.0", "0.3.0-rc1", "0.3.0", true}, {"0.3.0", "0.3.0+abc", "0.4.0", true},
-		{"0.10.0", "0.9.0", "0.10.0", false}, {"", "", "0.3.0", true}, {"", "0.2.0", "0.3.0", true},
+		{"0.5.0", "0.4.0+abc", "0.5.0", false}, {"0.5.0", "0.4.0", "dev", false}, {"0.5.0", "", "0.5.0+abc", false},
+		{"0.5.0", "", "dev", true}, {"0.5.0", "0.5.0-rc1", "0.5.0", true}, {"0.5.0", "0.5.0+abc", "0.6.0", true},
+		{"0.10.0", "0.9.0", "0.10.0", false}, {"", "", "0.5.0", true}, {"", "0.4.0", "0.5.0", true},
 	} {
 		gate, f := Gate{OwnVersion: c.own, Nodes: []Node{{Version: c.node}}}, Feature{Since: c.since}
-		if gate.IsOn(f) != c.want || gate.WhyOff(f).IsZero() != c.want || (gate.Require("test", f) == nil) != c.want {
+		if gate.IsOn(f) != c.want || (gate.Require("test", f) == nil) != c.want {
 			t.Errorf("%+v: on is %v, and the refusal is %v", c, gate.IsOn(f), gate.Require("test", f))
 		}
 	}
 }
 
 func TestARefusalNamesOnlyTheNodesThatItsFeatureWaitsFor(t *testing.T) {
-	err := mixed.Require("test", Feature{Since: "0.3.0"})
+	err := mixed.Require("test", Feature{Since: "0.5.0"})
 	if !fault.Is(err, fault.NewerFormat) || !strings.Contains(err.Error(), "Not upgraded yet: Basement.") {
 		t.Errorf("the general refusal is %v", err)
 	}
-	err = mixed.Require("test", Feature{Since: "0.4.0", Code: fault.Conflict, Refusal: i18n.Verbatim("No loans.")})
-	if !fault.Is(err, fault.Conflict) || !strings.Contains(err.Error(), "No loans. Not upgraded yet: Basement and Roof.") {
+	err = mixed.Require("test", Feature{Since: "0.6.0", Refusal: i18n.Verbatim("No loans.")})
+	if !fault.Is(err, fault.NewerFormat) || !strings.Contains(err.Error(), "No loans. Not upgraded yet: Basement and Roof.") {
 		t.Errorf("the feature's own refusal is %v", err)
 	}
 }
 
-func TestOlderNodesCanBeLimitedToTheConnectedOnes(t *testing.T) {
-	connected, _ := mixed.Connected().OlderNodes()
-	all, _ := mixed.OlderNodes()
-	if !slices.Equal(connected, []string{"Roof"}) || !slices.Equal(all, []string{"Basement", "Roof"}) {
-		t.Errorf("the older nodes are %v, of which %v are connected", all, connected)
+func TestOnlyConnectedNodesAreReportedAsOlder(t *testing.T) {
+	if names, _ := mixed.OlderNodes(); !slices.Equal(names, []string{"Roof"}) {
+		t.Errorf("the older nodes are %v", names)
 	}
 }
