@@ -23,6 +23,7 @@ type Config struct {
 // routes holds the handlers that belong to no ITSM area.
 type routes struct {
 	*web.Server
+	sources
 	program Program
 	log     *slog.Logger
 
@@ -33,6 +34,7 @@ type routes struct {
 // the route's class and filters what the principal reads.
 func New(c Config) http.Handler {
 	s := &routes{Server: web.NewServer(c.Program, c.Log), program: c.Program, log: c.Log}
+	s.sources = newSources(s.Server)
 	generic := web.Module{Routes: s.register, Classes: genericRouteClasses, Exports: genericExports, DraftEdits: draftOperations}
 	router := web.NewRouter(s.Server, c.Version, append([]web.Module{generic}, c.Modules...))
 	return withNoStore(withLocale(s.withComputerLock(s.withPriority(s.withReadYourWrites(router)))))

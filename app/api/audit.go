@@ -5,7 +5,6 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
@@ -13,11 +12,11 @@ import (
 func (s *routes) registerHistoryExport(router *web.Router) {
 	web.HandleExport(
 		router, "/audits", "export-history", "Export the committed history with all hashes and signatures, for independent verification",
-		"application/x-ndjson", web.WithDownload(s.Server, exportHistory),
+		"application/x-ndjson", web.WithDownload(s.WithParts(), exportHistory),
 	)
 }
 
 // exportHistory streams the committed history of every space as a JSON Lines download, for verification by an auditor.
-func exportHistory(_ context.Context, r *site.ReadContext, _ *web.None) (*huma.StreamResponse, error) {
-	return web.Download("application/x-ndjson", "holdfast-history.jsonl", r.Audit.History), nil
+func exportHistory(_ context.Context, r *web.Request, _ *web.None) (*huma.StreamResponse, error) {
+	return web.Download("application/x-ndjson", "holdfast-history.jsonl", r.Parts.Audit.History), nil
 }

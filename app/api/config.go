@@ -5,12 +5,13 @@ import (
 	"net/http"
 
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 	"holdfast/backend/web"
 )
 
 // ConfigLog is the history, newest first.
 type ConfigLog struct {
-	Commits []site.ConfigCommit `json:"commits"`
+	Commits []configedit.ConfigCommit `json:"commits"`
 }
 
 // ConfigDiff is the diff between two versions.
@@ -23,60 +24,60 @@ type ConfigDiff struct {
 func (s *routes) registerConfig(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/config", "config-status", "Get the published configuration and the draft",
-		web.WithoutInput(s.Server, configStatus),
+		web.WithoutInput(s.draft, configStatus),
 	)
 	web.Handle(
 		router, http.MethodGet, "/config/file", "get-config-file", "Get a file of the draft or of a version",
-		web.WithReadContext(s.Server, configFile),
+		web.WithReadContext(s.draft, configFile),
 	)
 	web.Handle(
 		router, http.MethodGet, "/config/shape", "config-shape", "Get the schema of a configuration file, which need not exist yet",
-		web.WithReadContext(s.Server, configFileSchema),
+		web.WithReadContext(s.draft, configFileSchema),
 	)
 	web.Handle(
-		router, http.MethodPut, "/config/file", "put-config-file", "Edit a file of the draft", web.WithReadContext(s.Server, editConfig),
+		router, http.MethodPut, "/config/file", "put-config-file", "Edit a file of the draft", web.WithReadContext(s.draft, editConfig),
 	)
 	web.Handle(
 		router, http.MethodGet, "/config/starter", "starter-news", "List the starter pack's additions that the draft lacks",
-		web.WithoutInput(s.Server, listStarterUpdates),
+		web.WithoutInput(s.draft, listStarterUpdates),
 	)
 	web.Handle(
 		router, http.MethodPost, "/config/starter", "take-starter-news",
 		"Add the starter pack's additions to the draft, keeping existing content",
-		web.WithReadContext(s.Server, applyStarterUpdates),
+		web.WithReadContext(s.draft, applyStarterUpdates),
 	)
 	web.Handle(
 		router, http.MethodGet, "/config/log", "config-log", "List the configuration's versions, newest first",
-		web.WithReadContext(s.Server, configLog),
+		web.WithReadContext(s.draft, configLog),
 	)
 	web.Handle(
 		router, http.MethodGet, "/config/diff", "config-diff", "Compare two versions; to defaults to the draft",
-		web.WithReadContext(s.Server, configDiff),
+		web.WithReadContext(s.draft, configDiff),
 	)
 	web.Handle(
-		router, http.MethodPost, "/config/publish", "publish-config", "Publish the draft to all devices", web.WithBody(s.Server, publish),
+		router, http.MethodPost, "/config/publish", "publish-config", "Publish the draft to all devices", web.WithBody(s.draft, publish),
 	)
 	web.Handle(
 		router, http.MethodPost, "/config/merge", "merge-config", "Merge a superseded version into the draft",
-		web.WithBody(s.Server, mergeConfig),
+		web.WithBody(s.draft, mergeConfig),
 	)
 	web.Handle(
-		router, http.MethodPost, "/config/revert", "revert-config", "Revert a version in the draft", web.WithBody(s.Server, revertConfig),
+		router, http.MethodPost, "/config/revert", "revert-config", "Revert a version in the draft", web.WithBody(s.draft, revertConfig),
 	)
-	web.Handle(router, http.MethodPost, "/config/discard", "discard-config", "Discard the draft", web.WithoutInput(s.Server, discardConfig))
+	web.Handle(router, http.MethodPost, "/config/discard", "discard-config", "Discard the draft", web.WithoutInput(s.draft, discardConfig))
 	web.Handle(
-		router, http.MethodGet, "/runbooks", "list-runbooks", "List the published runbooks", web.WithoutInput(s.Server, listRunbooks),
+		router, http.MethodGet, "/runbooks", "list-runbooks", "List the published runbooks", web.WithoutInput(s.draft, listRunbooks),
 	)
 }
 
 // configStatus responds with the state of the published configuration and of this device's draft.
-func configStatus(ctx context.Context, r *site.ReadContext) (site.ConfigStatus, error) {
-	return r.Config.Status(ctx)
+func configStatus(ctx context.Context, draft configedit.Repository) (configedit.ConfigStatus, error) {
+	return draft.Status(ctx)
 }
 
 // listStarterUpdates responds with the files of the built-in starter configuration that the draft lacks or that have additions.
-func listStarterUpdates(ctx context.Context, r *site.ReadContext) (site.StarterUpdates, error) {
-	return r.Config.StarterUpdates(ctx)
+func listStarterUpdates(ctx context.Context, draft configedit.Repository) (configedit.StarterUpdates, error) {
+	return draft.StarterUpdates(ctx)
 }
 
 // starterUpdatesInput chooses among the starter pack's additions.
@@ -85,8 +86,8 @@ type starterUpdatesInput struct {
 }
 
 // applyStarterUpdates adds the files that listStarterUpdates lists to the draft. It does not publish them.
-func applyStarterUpdates(ctx context.Context, r *site.ReadContext, in *starterUpdatesInput) (site.ConfigEditResult, error) {
-	return r.Config.ApplyStarterUpdates(ctx, in.Files)
+func applyStarterUpdates(ctx context.Context, draft configedit.Repository, in *starterUpdatesInput) (configedit.ConfigEditResult, error) {
+	return draft.ApplyStarterUpdates(ctx, in.Files)
 }
 
 type configFileInput struct {
@@ -95,8 +96,8 @@ type configFileInput struct {
 }
 
 // configFile responds with one configuration file from the requested commit, or from the draft if none is named.
-func configFile(ctx context.Context, r *site.ReadContext, in *configFileInput) (site.ConfigFile, error) {
-	return r.Config.File(ctx, in.Path, in.Commit)
+func configFile(ctx context.Context, draft configedit.Repository, in *configFileInput) (site.ConfigFile, error) {
+	return draft.File(ctx, in.Path, in.Commit)
 }
 
 type configFileSchemaInput struct {
@@ -104,8 +105,8 @@ type configFileSchemaInput struct {
 }
 
 // configFileSchema responds with the purpose, outline and initial text of the configuration file at a path.
-func configFileSchema(_ context.Context, r *site.ReadContext, in *configFileSchemaInput) (site.ConfigFileSchema, error) {
-	return r.Config.FileSchema(in.Path), nil
+func configFileSchema(_ context.Context, draft configedit.Repository, in *configFileSchemaInput) (configedit.ConfigFileSchema, error) {
+	return draft.FileSchema(in.Path), nil
 }
 
 type editConfigInput struct {
@@ -118,8 +119,8 @@ type editConfigInput struct {
 
 // editConfig saves one file in this device's configuration draft, or deletes it if the text is empty, and responds with the draft's
 // problems. It fails with fault.Conflict if the file has changed since the commit that the author saw.
-func editConfig(ctx context.Context, r *site.ReadContext, in *editConfigInput) (site.ConfigEditResult, error) {
-	return r.Config.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
+func editConfig(ctx context.Context, draft configedit.Repository, in *editConfigInput) (configedit.ConfigEditResult, error) {
+	return draft.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
 }
 
 type configLogInput struct {
@@ -127,8 +128,8 @@ type configLogInput struct {
 }
 
 // configLog responds with the commits that led to the configuration draft, newest first.
-func configLog(ctx context.Context, r *site.ReadContext, in *configLogInput) (ConfigLog, error) {
-	commits, err := r.Config.Log(ctx, in.Limit)
+func configLog(ctx context.Context, draft configedit.Repository, in *configLogInput) (ConfigLog, error) {
+	commits, err := draft.Log(ctx, in.Limit)
 	return ConfigLog{commits}, err
 }
 
@@ -138,8 +139,8 @@ type configDiffInput struct {
 }
 
 // configDiff responds with the differences between two configuration versions, by default the published one and the draft.
-func configDiff(ctx context.Context, r *site.ReadContext, in *configDiffInput) (ConfigDiff, error) {
-	files, err := r.Config.Diff(ctx, in.From, in.To)
+func configDiff(ctx context.Context, draft configedit.Repository, in *configDiffInput) (ConfigDiff, error) {
+	files, err := draft.Diff(ctx, in.From, in.To)
 	return ConfigDiff{files}, err
 }
 
@@ -150,11 +151,11 @@ type PublishInputBody struct {
 
 // publish validates the configuration draft and submits it to the cluster. The response says whether it was published, is still
 // tentative, or has errors or merge conflicts.
-func publish(ctx context.Context, r *site.ReadContext, in *PublishInputBody) (site.Publication, error) {
+func publish(ctx context.Context, draft configedit.Repository, in *PublishInputBody) (configedit.Publication, error) {
 	if in.AcceptOthers {
-		r.Config.AcceptOthersEdits(ctx)
+		draft.AcceptOthersEdits(ctx)
 	}
-	return r.Config.Publish(ctx, in.Message)
+	return draft.Publish(ctx, in.Message)
 }
 
 type VersionInputBody struct {
@@ -162,25 +163,25 @@ type VersionInputBody struct {
 }
 
 // revertConfig adds a commit to the draft that undoes the named one. It does not publish the draft.
-func revertConfig(ctx context.Context, r *site.ReadContext, in *VersionInputBody) (site.ConfigEditResult, error) {
-	return r.Config.Revert(ctx, in.Commit)
+func revertConfig(ctx context.Context, draft configedit.Repository, in *VersionInputBody) (configedit.ConfigEditResult, error) {
+	return draft.Revert(ctx, in.Commit)
 }
 
 // mergeConfig merges an unpublished configuration version, which another publication overtook, into the draft.
-func mergeConfig(ctx context.Context, r *site.ReadContext, in *VersionInputBody) (site.Publication, error) {
-	return r.Config.Merge(ctx, in.Commit)
+func mergeConfig(ctx context.Context, draft configedit.Repository, in *VersionInputBody) (configedit.Publication, error) {
+	return draft.Merge(ctx, in.Commit)
 }
 
 // discardConfig drops this device's unpublished configuration draft, and responds with the configuration's status.
-func discardConfig(ctx context.Context, r *site.ReadContext) (site.ConfigStatus, error) {
-	if err := r.Config.Discard(ctx); err != nil {
-		return site.ConfigStatus{}, err
+func discardConfig(ctx context.Context, draft configedit.Repository) (configedit.ConfigStatus, error) {
+	if err := draft.Discard(ctx); err != nil {
+		return configedit.ConfigStatus{}, err
 	}
-	return r.Config.Status(ctx)
+	return draft.Status(ctx)
 }
 
 // listRunbooks responds with all published runbooks, rendered as HTML.
-func listRunbooks(ctx context.Context, r *site.ReadContext) (site.Runbooks, error) {
-	runbooks, err := r.Config.Runbooks(ctx)
+func listRunbooks(ctx context.Context, draft configedit.Repository) (site.Runbooks, error) {
+	runbooks, err := draft.Runbooks(ctx)
 	return site.Runbooks{Runbooks: runbooks}, err
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 	"holdfast/backend/web"
 )
 
@@ -13,21 +13,21 @@ import (
 func (s *routes) registerConfigForms(router *web.Router) {
 	web.Handle(router, http.MethodPost, "/config/form", "config-form",
 		"Read a file for a form, or write a form's value into its text; nothing is saved",
-		web.WithBody(s.Server, configForm))
+		web.WithBody(s.draft, configForm))
 	web.Handle(
 		router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file",
-		web.WithBody(s.Server, readHolidays),
+		web.WithBody(s.draft, readHolidays),
 	)
 	web.Handle(router, http.MethodGet, "/config/removals", "config-removals",
-		"Show the draft's effect on records, and where removed items are used", web.WithoutInput(s.Server, site.ListConfigRemovals))
+		"Show the draft's effect on records, and where removed items are used", web.WithoutInput(s.editor, configedit.ListRemovals))
 	web.Handle(router, http.MethodPost, "/config/replace", "replace-config-item",
-		"Replace a removed item in the draft or, after publishing, in records", web.WithBody(s.Server, site.ReplaceConfigItem))
+		"Replace a removed item in the draft or, after publishing, in records", web.WithBody(s.editor, configedit.Replace))
 	web.Handle(
 		router, http.MethodGet, "/config/roles", "role-matrix", "Show the draft's roles and their rights",
-		web.WithoutInput(s.Server, site.BuildRoleMatrix),
+		web.WithoutInput(s.editor, configedit.BuildRoleMatrix),
 	)
 	web.Handle(
-		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithBody(s.Server, site.EditRoles),
+		router, http.MethodPost, "/config/roles", "edit-roles", "Edit the roles in the draft", web.WithBody(s.editor, configedit.EditRoles),
 	)
 }
 
@@ -39,8 +39,8 @@ type ConfigFormInputBody struct {
 
 // configForm responds with the submitted text of a configuration file parsed for a form, after writing the form's value into it if one is
 // given. Nothing is saved.
-func configForm(ctx context.Context, r *site.ReadContext, in *ConfigFormInputBody) (site.ConfigForm, error) {
-	return r.Config.Form(ctx, in.Path, in.Text, in.Value)
+func configForm(ctx context.Context, draft configedit.Repository, in *ConfigFormInputBody) (configedit.ConfigForm, error) {
+	return draft.Form(ctx, in.Path, in.Text, in.Value)
 }
 
 type HolidaysInputBody struct {
@@ -48,6 +48,6 @@ type HolidaysInputBody struct {
 }
 
 // readHolidays responds with the holidays in the submitted iCalendar text. Nothing is saved.
-func readHolidays(_ context.Context, r *site.ReadContext, in *HolidaysInputBody) (site.Holidays, error) {
-	return r.Config.Holidays(in.Text)
+func readHolidays(_ context.Context, draft configedit.Repository, in *HolidaysInputBody) (configedit.Holidays, error) {
+	return draft.Holidays(in.Text)
 }

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 	"holdfast/backend/web"
 )
 
@@ -12,15 +13,15 @@ import (
 func (s *routes) registerConflictsAndActivity(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/conflicts", "list-conflicts", "List sync conflicts and edits that were not applied",
-		web.WithReadContext(s.Server, site.ListConflicts),
+		web.WithReadContext(s.reviewer, conflict.List),
 	)
 	web.Handle(
 		router, http.MethodPost, "/conflicts/settle", "settle-conflicts", "Settle one or many sync conflicts",
-		web.WithBody(s.Server, site.SettleConflicts),
+		web.WithBody(s.reviewer, conflict.Settle),
 	)
 	web.Handle(
 		router, http.MethodGet, "/conflicts/settled", "list-settled-conflicts", "List the parked edits that were applied or dismissed",
-		web.WithReadContext(s.Server, site.ListSettledConflicts),
+		web.WithReadContext(s.reviewer, conflict.ListSettled),
 	)
 	web.Handle(
 		router, http.MethodPost, "/conflicts/files/{item}/fetch", "fetch-conflict-file", "Fetch a parked edit's file from another device",

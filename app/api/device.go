@@ -8,6 +8,7 @@ import (
 	"holdfast/app/device/drafts"
 	"holdfast/app/device/prefs"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/web"
 )
 
@@ -22,9 +23,9 @@ type Settings struct {
 // Status is the device status for scripts and monitoring.
 type Status struct {
 	site.SyncStatus
-	Records map[string]int `json:"records" doc:"records by kind"`
-	Backup  *site.Backup   `json:"backup,omitempty" doc:"the newest verified backup of this device"`
-	Checks  []site.Check   `json:"checks" nullable:"true"`
+	Records map[string]int     `json:"records" doc:"records by kind"`
+	Backup  *operations.Backup `json:"backup,omitempty" doc:"the newest verified backup of this device"`
+	Checks  []site.Check       `json:"checks" nullable:"true"`
 }
 
 // registerDevice adds the routes for the current user, local preferences, record metadata, device status and the full data check.
@@ -37,9 +38,11 @@ func (s *routes) registerDevice(router *web.Router) {
 		web.WithoutInput(s.Server, site.GetMeta),
 	)
 	web.Handle(
-		router, http.MethodGet, "/status", "status", "Get this device's status and health checks", web.WithoutInput(s.Server, getStatus),
+		router, http.MethodGet, "/status", "status", "Get this device's status and health checks", web.WithoutInput(s.monitor, getStatus),
 	)
-	web.Handle(router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", web.WithoutInput(s.Server, site.RunDoctor))
+	web.Handle(
+		router, http.MethodPost, "/doctor", "doctor", "Verify all data on this device", web.WithoutInput(s.monitor, operations.RunDoctor),
+	)
 }
 
 // systemLanguage selects the operating system's language. The settings file stores it as "".
@@ -102,11 +105,11 @@ func (s *routes) putPrefs(ctx context.Context, in *prefsInput) (*web.Body[Settin
 }
 
 // getStatus responds with the sync status, record counts, newest backup and health checks, for scripts and monitoring.
-func getStatus(ctx context.Context, r *site.ReadContext) (Status, error) {
-	sync, err := site.SyncStatusView(ctx, r)
+func getStatus(ctx context.Context, monitor *operations.Monitor) (Status, error) {
+	sync, err := operations.SyncStatusView(ctx, monitor)
 	if err != nil {
 		return Status{}, err
 	}
-	health, err := site.BuildClusterHealth(ctx, r.Services)
-	return Status{sync, r.Tables.Counts(), health.Backup, health.Checks}, err
+	health, err := operations.BuildClusterHealth(ctx, monitor)
+	return Status{sync, monitor.Tables.Counts(), health.Backup, health.Checks}, err
 }

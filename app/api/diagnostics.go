@@ -12,6 +12,7 @@ import (
 
 	"holdfast/app/device/logfile"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/web"
 )
 
@@ -57,15 +58,15 @@ func Diagnose(version, data string, statusLines []string, failed error) Diagnost
 // anonymousStatus returns status lines without personal data. It selects each value explicitly, so that fields added to Status later
 // cannot leak.
 func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error) {
-	v, err := s.Services(ctx, "api.diagnostics")
+	r, err := s.Request(ctx, "api.diagnostics")
 	if err != nil {
 		return nil, err
 	}
-	status, err := getStatus(ctx, v.NewReadContext())
+	status, err := getStatus(ctx, newMonitor(r))
 	if err != nil {
 		return nil, err
 	}
-	devices, err := v.Sync.Devices(ctx)
+	devices, err := r.Parts.Cluster.Devices(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +89,7 @@ func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error
 		)
 	}
 	addLine("\nChecks")
-	for _, check := range append(status.Checks, site.JobChecks(v)...) {
+	for _, check := range append(status.Checks, newJobs(r).Checks()...) {
 		addLine("  %s: %s", check.Name, map[bool]string{true: "ok", false: "FAILED"}[check.OK])
 	}
 	addLine("\nRecords")
@@ -99,7 +100,7 @@ func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error
 }
 
 // describeConnection returns the state of the connection to a device, as text.
-func (s *Status) describeConnection(device *site.Device) string {
+func (s *Status) describeConnection(device *operations.Device) string {
 	at := slices.IndexFunc(s.Peers, func(p site.Peer) bool { return p.Device == device.ID })
 	switch {
 	case device.ID == s.Device.ID:

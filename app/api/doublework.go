@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 	"holdfast/backend/web"
 )
 
@@ -16,17 +16,17 @@ type doubleWorkInput struct {
 func (s *routes) registerDoubleWork(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/double-work", "list-double-work", "List the work that people did twice while apart",
-		web.WithReadContext(s.Server, func(_ context.Context, r *site.ReadContext, _ *web.None) (site.DoubleWorkList, error) {
-			found, err := site.FindDoubleWork(r.Services)
-			return site.DoubleWorkList{DoubleWork: found}, err
+		web.WithoutInput(s.reviewer, func(_ context.Context, reviewer *conflict.Reviewer) (conflict.DoubleWorkList, error) {
+			found, err := conflict.FindDoubleWork(reviewer)
+			return conflict.DoubleWorkList{DoubleWork: found}, err
 		}),
 	)
 	web.Handle(
 		router, http.MethodPost, "/double-work/{finding}/accept", "accept-double-work",
-		"Accept double work as intended, for everybody, and list what remains", web.WithReadContext(s.Server, acceptDoubleWork),
+		"Accept double work as intended, for everybody, and list what remains", web.WithReadContext(s.reviewer, acceptDoubleWork),
 	)
 }
 
-func acceptDoubleWork(ctx context.Context, r *site.ReadContext, in *doubleWorkInput) (site.DoubleWorkList, error) {
-	return site.AcceptDoubleWork(ctx, r, in.Finding)
+func acceptDoubleWork(ctx context.Context, reviewer *conflict.Reviewer, in *doubleWorkInput) (conflict.DoubleWorkList, error) {
+	return conflict.AcceptDoubleWork(ctx, reviewer, in.Finding)
 }

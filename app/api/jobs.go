@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/web"
 )
 
@@ -17,12 +17,12 @@ type jobInput struct {
 func (s *routes) registerJobs(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/background-jobs", "list-background-jobs", "List the background jobs with their last results",
-		web.WithoutInput(s.Server, site.ListJobs),
+		web.WithoutInput(s.jobs, operations.ListJobs),
 	)
 	web.Handle(
 		router, http.MethodPost, "/background-jobs/{name}/run", "run-background-job", "Run a background job now",
-		web.WithReadContext(s.Server, func(ctx context.Context, r *site.ReadContext, in *jobInput) (site.BackgroundJobs, error) {
-			return site.RunJob(ctx, r, in.Node, in.Name)
+		web.WithReadContext(s.jobs, func(ctx context.Context, jobs *operations.Jobs, in *jobInput) (operations.BackgroundJobs, error) {
+			return operations.RunJob(ctx, jobs, in.Node, in.Name)
 		}),
 	)
 }

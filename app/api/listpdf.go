@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 	"holdfast/backend/web"
 )
 
@@ -82,7 +83,7 @@ func exportListPDF(
 		return nil, err
 	}
 	title := cmp.Or(in.Title, localizer.Term(kind.Label))
-	letter, err := v.Letterhead(title, "", localizer)
+	letter, err := print.For(v).Letterhead(title, "", localizer)
 	if err != nil {
 		return nil, err
 	}

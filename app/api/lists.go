@@ -16,7 +16,7 @@ func (s *routes) registerLists(router *web.Router) {
 	for _, single := range []struct{ path, id string }{{"people", "get-person"}, {"teams", "get-team"}, {"sites", "get-site"}} {
 		web.Handle(
 			router, http.MethodGet, "/"+single.path+"/{id}", single.id, "Get a record with all its fields",
-			web.OfRecord(s.Server, site.AnyKind, site.GetRecord),
+			web.OfRecord(s.Server, site.AnyKind, getRecord),
 		)
 	}
 	web.Handle(

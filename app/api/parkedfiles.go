@@ -6,6 +6,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 type parkedFileInput struct {
@@ -14,18 +15,18 @@ type parkedFileInput struct {
 }
 
 // fetchParkedFile asks peers for a file's content, and responds at once with its download status.
-func fetchParkedFile(ctx context.Context, r *site.ReadContext, in *parkedFileInput) (site.ParkedFile, error) {
-	file, err := site.LoadParkedFile(ctx, r.Services, in.Edit, in.Item)
+func fetchParkedFile(ctx context.Context, r *site.ReadContext, in *parkedFileInput) (conflict.ParkedFile, error) {
+	file, err := conflict.LoadParkedFile(ctx, conflict.For(r.Services), in.Edit, in.Item)
 	if err != nil {
-		return site.ParkedFile{}, err
+		return conflict.ParkedFile{}, err
 	}
 	err = r.Files.Fetch(file.Blob)
-	return site.ParkedFileView(r.Services, file), err
+	return conflict.ParkedFileView(conflict.For(r.Services), file), err
 }
 
 // parkedFileContent streams a file of a parked action, whole or by range.
 func parkedFileContent(ctx context.Context, r *site.ReadContext, in *parkedFileInput) (*huma.StreamResponse, error) {
-	file, err := site.LoadParkedFile(ctx, r.Services, in.Edit, in.Item)
+	file, err := conflict.LoadParkedFile(ctx, conflict.For(r.Services), in.Edit, in.Item)
 	if err != nil {
 		return nil, err
 	}

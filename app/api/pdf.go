@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 	"holdfast/backend/web"
 )
 
@@ -31,7 +32,7 @@ func (s *routes) recordPDF(ctx context.Context, in *web.PDFInput) (*huma.StreamR
 	if err != nil {
 		return nil, err
 	}
-	name, p, err := site.PrintRecord(ctx, v, p, state, localizer, in.Notes)
+	name, p, err := print.For(v).Record(ctx, p, state, localizer, in.Notes)
 	if err != nil {
 		return nil, err
 	}
@@ -51,12 +52,12 @@ func runbookPDF(ctx context.Context, r *site.ReadContext, in *runbookPDFInput, l
 			fault.NotFound, op, i18n.T("api.unknownRunbook", "There is no published runbook at {{.path}}.", "path", in.Path),
 		)
 	}
-	letterhead, err := r.Letterhead(runbooks[at].Title, "", localizer)
+	letterhead, err := print.For(r.Services).Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {
 		return nil, err
 	}
 	p := pdf.New(letterhead)
 	p.Title(localizer.Text(i18n.T("api.runbook", "Runbook")), runbooks[at].Title)
-	site.NewPDFFiles(r.Services, p, nil, localizer, false).PrintProcedure(runbooks[at].TextBelowTitle(), false)
+	print.For(r.Services).Attachments(p, nil, localizer, false).PrintProcedure(runbooks[at].TextBelowTitle(), false)
 	return web.DownloadPDF(runbooks[at].Title, p)
 }

@@ -3,7 +3,7 @@ package api
 import (
 	"context"
 
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 type pendingEditsInput struct {
@@ -11,6 +11,6 @@ type pendingEditsInput struct {
 }
 
 // listPendingEdits responds with the oldest tentative edits of all devices, and their total number.
-func listPendingEdits(_ context.Context, r *site.ReadContext, in *pendingEditsInput) (site.PendingEdits, error) {
-	return site.BuildPendingEdits(r.Services, in.Limit)
+func listPendingEdits(_ context.Context, reviewer *conflict.Reviewer, in *pendingEditsInput) (conflict.PendingEdits, error) {
+	return conflict.BuildPendingEdits(reviewer, in.Limit)
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 	"holdfast/backend/web"
 )
 
@@ -18,14 +19,14 @@ func (s *routes) registerPhone(router *web.Router) {
 	)
 	web.HandleChunk(
 		router, http.MethodPut, "/phone/uploads/{id}", "phone-upload", "Upload the next chunk of an action's file",
-		web.WithIDAndBody(s.Server, site.UploadFromPhone),
+		web.WithIDAndBody(s.uploads, phone.UploadChunk),
 	)
 	web.HandleStream(
 		router, http.MethodGet, "/phone/pictures/{id}/{item}", "phone-picture", "Download an attached picture, scaled down if it is large",
 		attachment.OctetStream, web.WithDownload(s.Server, s.picture),
 	)
-	web.HandlePhoneAction(router, "set", "Set a field from a phone", site.SetFromPhone)
-	web.HandlePhoneAction(router, "transition", "Change a record's status from a phone", site.TransitionFromPhone)
+	web.HandlePhoneAction(router, "set", "Set a field from a phone", phone.Set)
+	web.HandlePhoneAction(router, "transition", "Change a record's status from a phone", phone.Transition)
 }
 
 // PhoneSession says whose phone it is.

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/format/photo"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // picture responds with an attached picture, scaled down if it is large. Any other attachment is refused.
@@ -31,8 +32,8 @@ func (s *routes) picture(ctx context.Context, r *site.ReadContext, in *ByItem) (
 
 // readPicture returns the content of a small picture or an SVG file, or a scaled copy of a large one.
 func (s *routes) readPicture(v *site.Services, f *attachment.File) ([]byte, error) {
-	if !attachment.IsShownInText(f.Media) || f.Size > site.PhoneFileBytesMax {
-		return nil, site.ErrNotOnPhone()
+	if !attachment.IsShownInText(f.Media) || f.Size > phone.FileBytesMax {
+		return nil, phone.ErrNotOnPhone()
 	}
 	s.phonePictures.Lock()
 	defer s.phonePictures.Unlock()
@@ -41,13 +42,13 @@ func (s *routes) readPicture(v *site.Services, f *attachment.File) ([]byte, erro
 		return nil, err
 	}
 	defer file.Close()
-	content, err := io.ReadAll(io.LimitReader(file, site.PhoneFileBytesMax))
+	content, err := io.ReadAll(io.LimitReader(file, phone.FileBytesMax))
 	if err != nil || f.Media == attachment.SVG ||
-		len(content) <= site.SmallPictureBytes && attachment.IsSafeImage(http.DetectContentType(content)) {
+		len(content) <= phone.SmallPictureBytes && attachment.IsSafeImage(http.DetectContentType(content)) {
 		return content, err
 	}
 	if content, _, err = photo.Downscale(content); err != nil {
-		return nil, site.ErrNotOnPhone()
+		return nil, phone.ErrNotOnPhone()
 	}
 	return content, nil
 }

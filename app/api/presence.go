@@ -4,13 +4,12 @@ import (
 	"context"
 	"net/http"
 
-	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/site/presence"
 	"holdfast/backend/web"
 )
 
-// PresentPerson is the JSON form of a Viewer.
+// PresentPerson is the JSON form of a presence.Person.
 type PresentPerson struct {
 	site.Ref
 	Writes bool `json:"writes" doc:"the person is typing"`
@@ -32,16 +31,20 @@ func (s *routes) registerPresence(router *web.Router) {
 	web.Handle(
 		router, http.MethodPost, "/records/{id}/presence", "say-presence",
 		"Announce that a record is open on this device, and list who else has it open; nothing is stored",
-		web.WithRecordAndBody(s.Server, site.AnyKind, announcePresence),
+		web.WithIDAndBody(s.WithParts(), announcePresence),
 	)
 }
 
 // announcePresence tells other devices that the actor has a record open, is typing or has left, and responds with who else has it open.
 // Nothing is stored.
-func announcePresence(_ context.Context, r *site.ReadContext, state *record.State, in *PresenceInputBody) (PresentPeople, error) {
+func announcePresence(ctx context.Context, r *web.Request, id string, in *PresenceInputBody) (PresentPeople, error) {
+	state, err := r.FindAny(ctx, id) // it fails for a hidden record, whose viewers stay unknown
+	if err != nil {
+		return PresentPeople{}, err
+	}
 	all := PresentPeople{People: []PresentPerson{}}
-	for _, present := range r.Presence.Announce(state, r.Actor.Person, presenceActivities[in.Says]) {
-		if ref := r.Ref(present.Person); ref != nil {
+	for _, present := range r.Parts.Presence.Announce(state, r.Actor.Person, presenceActivities[in.Says]) {
+		if ref := r.Ref(present.ID); ref != nil {
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}
 	}

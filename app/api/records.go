@@ -42,7 +42,7 @@ func (s *routes) registerRecords(router *web.Router) {
 	web.Handle(router, http.MethodPost, "/records/{id}", "create-record", "Create a record", web.WithReadContext(s.Server, createRecord))
 	web.Handle(
 		router, http.MethodGet, "/records/{id}", "get-record", "Get a record with all its fields",
-		web.OfRecord(s.Server, site.AnyKind, site.GetRecord),
+		web.OfRecord(s.Server, site.AnyKind, getRecord),
 	)
 	web.Handle(
 		router,

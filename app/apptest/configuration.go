@@ -4,14 +4,14 @@ import (
 	"testing"
 
 	"holdfast/backend/engine/config"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // PublishFile writes a file of the configuration and publishes the draft. It fails the test if the draft has errors or is not
 // published.
 func (a *App) PublishFile(t testing.TB, name, text string) {
 	t.Helper()
-	edited, err := a.Services().Config.Edit(t.Context(), name, text, a.DraftCommit(t, name))
+	edited, err := a.Parts().Config.Edit(t.Context(), name, text, a.DraftCommit(t, name))
 	if err != nil || len(edited.Problems) > 0 {
 		t.Fatalf("editing %s: %v, %+v", name, err, edited.Problems)
 	}
@@ -28,9 +28,9 @@ func (a *App) AllowSelfApproval(t testing.TB) {
 
 // Publish submits the configuration draft for publication and returns the outcome. Errors in the draft and merge conflicts do not fail the
 // test; the result's state reports them.
-func (a *App) Publish(t testing.TB) site.Publication {
+func (a *App) Publish(t testing.TB) configedit.Publication {
 	t.Helper()
-	publication, err := a.Services().Config.Publish(t.Context(), "Try it")
+	publication, err := a.Parts().Config.Publish(t.Context(), "Try it")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // OfficeStart is the time at which [NewOffice] stops the clock: 14:00 on a Friday in Berlin, two days before summer time ends.
@@ -92,9 +93,9 @@ func (a *App) invite(t testing.TB, role string) string {
 	if !a.joinable {
 		t.Fatal("devices can join only the founder of a site that was created with apptest.Joinable")
 	}
-	var invite site.Invite
+	var invite operations.Invite
 	waittest.For(t, "an invite", func() (err error, ok bool) {
-		invite, err = a.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: role, Hours: 1})
+		invite, err = a.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: role, Hours: 1})
 		return err, err == nil
 	})
 	return invite.Text
@@ -145,7 +146,7 @@ func (a *App) Promote(t testing.TB, other *App) {
 // AddDesktopOf enrols another desktop for a person who has one. The site must have been created with [Joinable].
 func (a *App) AddDesktopOf(t testing.TB, person record.ID) *App {
 	t.Helper()
-	invite, err := a.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Person: person.String(), Hours: 1})
+	invite, err := a.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Person: person.String(), Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

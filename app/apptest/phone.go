@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/core/limit"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 	"holdfast/backend/web"
 )
 
@@ -53,11 +54,11 @@ func (p *Phone) NewAction(name, recordID string, input any) PhoneAction {
 }
 
 // Send repeats an action until it is committed or parked, as the app does.
-func (p *Phone) Send(t testing.TB, action PhoneAction) (result site.PhoneActionResult) {
+func (p *Phone) Send(t testing.TB, action PhoneAction) (result phone.PhoneActionResult) {
 	t.Helper()
 	waittest.True(t, "the action to be decided", func() bool {
-		result = Post[site.PhoneActionResult](t, p.App, action.Path(), action)
-		return result.State != site.PhoneTentative
+		result = Post[phone.PhoneActionResult](t, p.App, action.Path(), action)
+		return result.State != phone.Tentative
 	})
 	return result
 }
@@ -66,16 +67,16 @@ func (p *Phone) Send(t testing.TB, action PhoneAction) (result site.PhoneActionR
 func (p *Phone) Do(t testing.TB, name, recordID string, input any) PhoneAction {
 	t.Helper()
 	action := p.NewAction(name, recordID, input)
-	if result := p.Send(t, action); result.State != site.PhoneCommitted {
+	if result := p.Send(t, action); result.State != phone.Committed {
 		t.Fatalf("the action %s is %s: %v", name, result.State, result.Detail)
 	}
 	return action
 }
 
 // PhoneFile returns the description of a file for an action's input.
-func PhoneFile(name, media string, content []byte) site.PhoneFile {
+func PhoneFile(name, media string, content []byte) phone.PhoneFile {
 	sum := sha256.Sum256(content)
-	return site.PhoneFile{Name: name, Media: media, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:])}
+	return phone.PhoneFile{Name: name, Media: media, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:])}
 }
 
 // Upload sends the content of an action's file.
@@ -84,7 +85,7 @@ func (p *Phone) Upload(t testing.TB, action PhoneAction, content []byte) {
 	offset := 0
 	for chunk := range slices.Chunk(content, limit.BlobChunkBytes) {
 		body := Fields{"size": len(content), "offset": offset, "data": chunk}
-		Call[site.PhoneUpload](t, p.App, http.MethodPut, "/phone/uploads/"+action.ID, body)
+		Call[phone.PhoneUpload](t, p.App, http.MethodPut, "/phone/uploads/"+action.ID, body)
 		offset += len(chunk)
 	}
 }

@@ -8,12 +8,13 @@ import (
 	"holdfast/backend/itsm/update"
 	updateservice "holdfast/backend/itsm/update/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 func TestAnImportClaimsToHaveEverythingOnlyIfNothingWasSkipped(t *testing.T) {
 	for _, reasons := range [][]site.SyncError{nil, {{Code: "bundle_too_new"}}} {
 		var out strings.Builder
-		printImported(printer{Writer: &out}, &site.BundleInfo{Taken: []site.BundleSpaceResult{{Why: reasons}}}, i18n.Verbatim)
+		printImported(printer{Writer: &out}, &operations.BundleInfo{Taken: []operations.BundleSpaceResult{{Why: reasons}}}, i18n.Verbatim)
 		if strings.Contains(out.String(), "already has everything") != (reasons == nil) {
 			t.Errorf("with the reasons %v:\n%s", reasons, &out)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/finding"
 	"holdfast/backend/core/formerlabel"
@@ -99,7 +100,7 @@ func (e *environment) changeCommand() *cobra.Command {
 
 // editRecord saves the field=value arguments in typed as one edit of the record found. It does nothing if there are none, and does not wait
 // for the commit.
-func editRecord(ctx context.Context, conn *client, kind *site.KindDetail, found *site.RecordDetail, typed []string) error {
+func editRecord(ctx context.Context, conn *client, kind *site.KindDetail, found *api.RecordDetail, typed []string) error {
 	if len(typed) == 0 {
 		return nil
 	}
@@ -121,7 +122,7 @@ func (e *environment) printWhenCommitted(ctx context.Context, conn *client, id s
 	if err := e.awaitCommit(ctx, conn); err != nil {
 		return err
 	}
-	var now site.RecordDetail
+	var now api.RecordDetail
 	if err := conn.call(ctx, http.MethodGet, "/records/"+id, nil, &now); err != nil {
 		if restricted, is := errors.AsType[*restrictedRecord](err); is {
 			return printPlaceholder(e, &restricted.placeholder, confirmation)
@@ -285,7 +286,7 @@ func parseInitialFields(ctx context.Context, conn *client, kind *site.KindDetail
 // buildOperations converts assignments into the operations of an edit. A workflow transition comes last and carries the fields that it
 // requires.
 func buildOperations(
-	ctx context.Context, conn *client, kind *site.KindDetail, found *site.RecordDetail, typed []string,
+	ctx context.Context, conn *client, kind *site.KindDetail, found *api.RecordDetail, typed []string,
 ) ([]site.MutationRequest, error) {
 	var operations []site.MutationRequest
 	var step *site.MutationRequest
@@ -327,7 +328,7 @@ func buildOperations(
 }
 
 // clearSet returns the operations that remove every member of a record's set field.
-func clearSet(found *site.RecordDetail, name string) (removals []site.MutationRequest) {
+func clearSet(found *api.RecordDetail, name string) (removals []site.MutationRequest) {
 	if at := slices.IndexFunc(found.Fields, func(f site.FieldView) bool { return f.Name == name }); at >= 0 {
 		members, _ := found.Fields[at].Value.([]any)
 		for _, member := range members {
@@ -339,7 +340,7 @@ func clearSet(found *site.RecordDetail, name string) (removals []site.MutationRe
 
 // isRequiredByTransition reports whether the transition to a state requires a field. If the state is not directly reachable, it reports
 // whether any transition does.
-func isRequiredByTransition(kind *site.KindDetail, found *site.RecordDetail, state, field string) bool {
+func isRequiredByTransition(kind *site.KindDetail, found *api.RecordDetail, state, field string) bool {
 	if at := findTransition(found, state); at >= 0 {
 		return slices.ContainsFunc(found.Next[at].Required, func(f site.FormField) bool { return f.Name == field })
 	}
@@ -349,13 +350,13 @@ func isRequiredByTransition(kind *site.KindDetail, found *site.RecordDetail, sta
 }
 
 // findTransition returns the index of the record's available transition to a state, or -1.
-func findTransition(found *site.RecordDetail, state string) int {
+func findTransition(found *api.RecordDetail, state string) int {
 	return slices.IndexFunc(found.Next, func(s site.Transition) bool { return s.To == state })
 }
 
 // checkReachable refuses a transition to a state that, according to a dry run, cannot be reached from the current one. The leader would
 // only park such an edit for review. It checks nothing if step is not a transition, or if the record offers no transitions at all.
-func checkReachable(ctx context.Context, conn *client, found *site.RecordDetail, step site.MutationRequest) error {
+func checkReachable(ctx context.Context, conn *client, found *api.RecordDetail, step site.MutationRequest) error {
 	if step.Op != string(record.OpTransition) || len(found.Next) == 0 || findTransition(found, step.To) >= 0 {
 		return nil
 	}
@@ -371,7 +372,7 @@ func checkReachable(ctx context.Context, conn *client, found *site.RecordDetail,
 }
 
 // unreachableStateError lists the transitions that are available instead of the requested one.
-func unreachableStateError(found *site.RecordDetail, step site.MutationRequest) error {
+func unreachableStateError(found *api.RecordDetail, step site.MutationRequest) error {
 	now := ""
 	for _, field := range found.Fields {
 		if field.Name == step.Field {
@@ -394,7 +395,7 @@ func unreachableStateError(found *site.RecordDetail, step site.MutationRequest) 
 }
 
 // withTransitionFieldsHint adds example arguments for the missing fields to the error of a refused transition.
-func withTransitionFieldsHint(err error, found *site.RecordDetail, changes []site.MutationRequest) error {
+func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []site.MutationRequest) error {
 	if err == nil || fault.CodeOf(err) != workflow.FieldMissing {
 		return err
 	}
@@ -467,7 +468,7 @@ func exampleValues(choices []site.Choice) string {
 // operationFor converts an assignment into the operation that suits its field's merge rule: a transition for a state, a text edit for
 // merged text, an add or (with a minus sign) a removal for a set, an append for a list, and otherwise a plain set. The seen edits and the
 // base text come from found, the record as it was fetched.
-func operationFor(a *assignment, value any, found *site.RecordDetail) site.MutationRequest {
+func operationFor(a *assignment, value any, found *api.RecordDetail) site.MutationRequest {
 	operation := site.MutationRequest{Op: string(record.OpSet), Field: a.field.Name, Value: value}
 	at := slices.IndexFunc(found.Fields, func(f site.FieldView) bool { return f.Name == a.field.Name })
 	if at >= 0 {

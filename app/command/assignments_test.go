@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -58,7 +59,7 @@ func TestUnknownFieldSuggestsTheNearest(t *testing.T) {
 }
 
 func TestRefusedTransitionExplainsWhatToDo(t *testing.T) {
-	found := &site.RecordDetail{}
+	found := &api.RecordDetail{}
 	found.Fields = []site.FieldView{{Name: "status", Value: "new", Display: "New"}, {Name: "resolution_code"}}
 	found.Next = []site.Transition{
 		{
@@ -208,7 +209,7 @@ func TestUnknownReferenceSuggestsOnlyACompleteCommand(t *testing.T) {
 }
 
 func TestAnEmptyValueClearsASet(t *testing.T) {
-	kind, found := &site.KindDetail{}, &site.RecordDetail{}
+	kind, found := &site.KindDetail{}, &api.RecordDetail{}
 	kind.Fields = []site.FieldMeta{{Name: "tags", Label: "Tags", Rule: string(record.RuleSet)}}
 	found.Fields = []site.FieldView{{Name: "tags", Value: []any{"a", "b"}}}
 	got, err := buildOperations(t.Context(), nil, kind, found, []string{"tags=", "tags+="})

@@ -10,7 +10,7 @@ import (
 	"holdfast/app/program"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // backupCommand builds "holdfast backup", which writes an encrypted backup of this device and verifies it with a trial restore.
@@ -33,7 +33,9 @@ func (e *environment) backupCommand() *cobra.Command {
 			return e.withClient(c.Context(), func(conn *client) error {
 				e.warnOfUnsyncedSites(c.Context(), conn)
 				request := map[string]string{"file": file}
-				return printResponse(c.Context(), e, conn, http.MethodPost, "/sync/backup", request, func(w printer, backup site.Backup) {
+				return printResponse(c.Context(), e, conn, http.MethodPost, "/sync/backup", request, func(
+					w printer, backup operations.Backup,
+				) {
 					w.println(i18n.T(
 						"command.backupDone",
 						"Backed up all data on this device to {{.file}} ({{.attachments}}, {{.edits}}, {{.size}}). The backup was verified with a test restore.",

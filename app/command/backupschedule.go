@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/node/backups"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/backup/plan"
 )
 
@@ -22,7 +22,7 @@ func backupsCommand(e *environment) *cobra.Command {
 	}
 	add := func(name, method, path string, short i18n.Text) {
 		run := e.connected(func(ctx context.Context, conn *client, _ []string) error {
-			var status site.BackupStatus
+			var status operations.BackupStatus
 			if err := conn.call(ctx, method, path, nil, &status); err != nil {
 				return err
 			}
@@ -52,11 +52,11 @@ func scheduleBackupsCommand(e *environment) *cobra.Command {
 			"  holdfast backups schedule s3://backups/holdfast --endpoint https://s3.example.com --access-key ID --secret-key-file secret.txt",
 		RunE: func(c *cobra.Command, args []string) error {
 			return e.withClient(c.Context(), func(conn *client) (err error) {
-				var before, after site.BackupStatus
+				var before, after operations.BackupStatus
 				if err := conn.call(c.Context(), http.MethodGet, "/backups/schedule", nil, &before); err != nil {
 					return err
 				}
-				request := site.BackupScheduleRequest{Schedule: changedSchedule(c, args, before.Schedule, given)}
+				request := operations.BackupScheduleRequest{Schedule: changedSchedule(c, args, before.Schedule, given)}
 				if request.Schedule.Target.Location == "" {
 					return usageError{i18n.T("backup.targetRequired", "Name the folder or the bucket for the backups.")}
 				}
@@ -82,7 +82,7 @@ func scheduleBackupsCommand(e *environment) *cobra.Command {
 }
 
 // changedSchedule returns the saved schedule with the settings that the command line names.
-func changedSchedule(c *cobra.Command, args []string, saved, given site.BackupSchedule) site.BackupSchedule {
+func changedSchedule(c *cobra.Command, args []string, saved, given operations.BackupSchedule) operations.BackupSchedule {
 	if len(args) > 0 {
 		saved.Target.Location = args[0]
 	}
@@ -102,7 +102,7 @@ func changedSchedule(c *cobra.Command, args []string, saved, given site.BackupSc
 }
 
 // printBackupStatus prints the schedule with its last and next run. isServed says whether Holdfast keeps running after the command.
-func printBackupStatus(w printer, status *site.BackupStatus, isServed bool) {
+func printBackupStatus(w printer, status *operations.BackupStatus, isServed bool) {
 	if !status.Problem.IsZero() {
 		w.println(status.Problem)
 	}
@@ -145,7 +145,7 @@ func printBackupStatus(w printer, status *site.BackupStatus, isServed bool) {
 }
 
 // scheduleZone returns the site's time zone, or UTC if this program does not know it.
-func scheduleZone(status *site.BackupStatus) *time.Location {
+func scheduleZone(status *operations.BackupStatus) *time.Location {
 	if zone, err := time.LoadLocation(status.Zone); err == nil {
 		return zone
 	}
@@ -178,12 +178,12 @@ func listBackupsCommand(e *environment) *cobra.Command {
 // is listed without opening a site, so its zone is UTC, as in the file names.
 func fetchStoredBackups(
 	ctx context.Context, e *environment, bucket s3Flags, args []string,
-) (list site.StoredBackups, zone *time.Location, err error) {
+) (list operations.StoredBackups, zone *time.Location, err error) {
 	if len(args) == 0 && bucket != (s3Flags{}) {
 		return list, nil, errNotABucket
 	}
 	if len(args) == 0 {
-		var status site.BackupStatus
+		var status operations.BackupStatus
 		err = e.withClient(ctx, func(conn *client) error {
 			if err := conn.call(ctx, http.MethodGet, "/backups/schedule", nil, &status); err != nil {
 				return err
@@ -201,7 +201,7 @@ func fetchStoredBackups(
 }
 
 // printStoredBackups prints a table of backups.
-func printStoredBackups(w printer, list []site.StoredBackup, zone *time.Location) {
+func printStoredBackups(w printer, list []operations.StoredBackup, zone *time.Location) {
 	if len(list) == 0 {
 		w.println(i18n.T("backup.listEmpty", "The target contains no scheduled backups. Subfolders are not searched."))
 		return

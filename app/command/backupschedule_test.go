@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/remote/s3/s3test"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 const s3Secret = "wombat-secret"
@@ -25,25 +25,26 @@ const s3Secret = "wombat-secret"
 func siteForBackups(t *testing.T) (*apptest.App, string) {
 	t.Helper()
 	p := apptest.New(t, apptest.Frozen())
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	must(t, err)
 	return p, key
 }
 
 // dailyBackups returns a request for a schedule that keeps one backup.
-func dailyBackups(target site.BackupTarget, secret string) site.BackupScheduleRequest {
-	return site.BackupScheduleRequest{
-		Schedule: site.BackupSchedule{Target: target, At: "02:00", EveryHours: 24, Keep: site.BackupRetention{Last: 1}}, SecretKey: secret,
+func dailyBackups(target operations.BackupTarget, secret string) operations.BackupScheduleRequest {
+	return operations.BackupScheduleRequest{
+		Schedule:  operations.BackupSchedule{Target: target, At: "02:00", EveryHours: 24, Keep: operations.BackupRetention{Last: 1}},
+		SecretKey: secret,
 	}
 }
 
 // backUpAfter advances the clock, runs the job and returns the status. On a slow machine, the job's own timer may get there first.
-func backUpAfter(t *testing.T, p *apptest.App, d time.Duration) site.BackupStatus {
+func backUpAfter(t *testing.T, p *apptest.App, d time.Duration) operations.BackupStatus {
 	t.Helper()
 	p.Clock.Advance(d)
 	t.Log("the job returned:", p.RunJob(t.Context(), "scheduled-backup"))
-	return waittest.For(t, "no backup is running", func() (site.BackupStatus, bool) {
-		status := apptest.Get[site.BackupStatus](t, p, "/backups/schedule")
+	return waittest.For(t, "no backup is running", func() (operations.BackupStatus, bool) {
+		status := apptest.Get[operations.BackupStatus](t, p, "/backups/schedule")
 		return status, !status.Running
 	})
 }
@@ -57,7 +58,7 @@ func TestScheduledBackupsCatchUpRetryAndDeleteOnlyTheirOwnFiles(t *testing.T) {
 		createFile(t, folder, "holdfast-LYO-0123456789abcdef-20200101T020000Z.age"),
 		createFile(t, folder, "holdfast-LYO-0123456789abcdef-20200102T020000Z.age.part"),
 	}
-	apptest.Call[any](t, p, http.MethodPut, "/backups/schedule", dailyBackups(site.BackupTarget{Location: folder}, ""))
+	apptest.Call[any](t, p, http.MethodPut, "/backups/schedule", dailyBackups(operations.BackupTarget{Location: folder}, ""))
 	first := backUpAfter(t, p, 0).Last.File
 	if again := backUpAfter(t, p, 0).Last.File; again != first {
 		t.Errorf("%s was not due", again)
@@ -85,10 +86,10 @@ func TestScheduledBackupsCatchUpRetryAndDeleteOnlyTheirOwnFiles(t *testing.T) {
 func TestBackupsAreScheduledAndMadeWithoutAQuorum(t *testing.T) {
 	testtier.Slow(t)
 	first, second := apptest.NewNodePair(t)
-	_, err := first.Services().Sync.RecoveryKey(t.Context(), false)
+	_, err := first.Parts().Cluster.RecoveryKey(t.Context(), false)
 	must(t, err)
 	second.Stop(t)
-	apptest.Call[any](t, first, http.MethodPut, "/backups/schedule", dailyBackups(site.BackupTarget{Location: t.TempDir()}, ""))
+	apptest.Call[any](t, first, http.MethodPut, "/backups/schedule", dailyBackups(operations.BackupTarget{Location: t.TempDir()}, ""))
 	if status := backUpAfter(t, first, 0); status.Last == nil || !exists(status.Last.File) {
 		t.Errorf("the status is %+v", status)
 	}
@@ -96,17 +97,17 @@ func TestBackupsAreScheduledAndMadeWithoutAQuorum(t *testing.T) {
 
 func TestARefusedBackupScheduleChangesNothing(t *testing.T) {
 	p, _ := siteForBackups(t)
-	target := site.BackupTarget{Location: "s3://backups", Endpoint: s3test.Start(t).URL, AccessKey: "id"}
+	target := operations.BackupTarget{Location: "s3://backups", Endpoint: s3test.Start(t).URL, AccessKey: "id"}
 	for _, secret := range []string{s3Secret, ""} {
 		apptest.Call[any](t, p, http.MethodPut, "/backups/schedule", dailyBackups(target, secret))
 	}
-	for want, change := range map[string]func(*site.BackupSchedule){
-		"secret access key":  func(s *site.BackupSchedule) { s.Target.Endpoint = s3test.Start(t).URL },
-		"absolute path":      func(s *site.BackupSchedule) { s.Target.Location = "" },
-		"in the data folder": func(s *site.BackupSchedule) { s.Target.Location = filepath.Join(p.DataFolder(), "device") },
-		"not a time of day":  func(s *site.BackupSchedule) { s.At = "25:00" },
-		"12 or 24 hours":     func(s *site.BackupSchedule) { s.EveryHours = 0 },
-		"between 0 and 999":  func(s *site.BackupSchedule) { s.Keep.Daily = -1 },
+	for want, change := range map[string]func(*operations.BackupSchedule){
+		"secret access key":  func(s *operations.BackupSchedule) { s.Target.Endpoint = s3test.Start(t).URL },
+		"absolute path":      func(s *operations.BackupSchedule) { s.Target.Location = "" },
+		"in the data folder": func(s *operations.BackupSchedule) { s.Target.Location = filepath.Join(p.DataFolder(), "device") },
+		"not a time of day":  func(s *operations.BackupSchedule) { s.At = "25:00" },
+		"12 or 24 hours":     func(s *operations.BackupSchedule) { s.EveryHours = 0 },
+		"between 0 and 999":  func(s *operations.BackupSchedule) { s.Keep.Daily = -1 },
 	} {
 		request := dailyBackups(target, "")
 		change(&request.Schedule)
@@ -120,7 +121,7 @@ func TestARefusedBackupScheduleChangesNothing(t *testing.T) {
 			t.Errorf("%s as a technician: %s", route, response.Body)
 		}
 	}
-	if got := apptest.Get[site.BackupStatus](t, p, "/backups/schedule").Schedule; got != dailyBackups(target, "").Schedule {
+	if got := apptest.Get[operations.BackupStatus](t, p, "/backups/schedule").Schedule; got != dailyBackups(target, "").Schedule {
 		t.Errorf("the schedule is now %+v", got)
 	}
 	file := filepath.Join(p.DataFolder(), "device", "backup-schedule")
@@ -140,7 +141,7 @@ func TestBackupsInABucketAreVerifiedThereAndRestoredWithoutTheDataFolder(t *test
 	p, key := siteForBackups(t)
 	p.CreateIncident(t, apptest.Fields{"title": "Printer jams"})
 	server := s3test.Start(t)
-	target := site.BackupTarget{Location: "s3://backups/lyon", Endpoint: server.URL, AccessKey: "id"}
+	target := operations.BackupTarget{Location: "s3://backups/lyon", Endpoint: server.URL, AccessKey: "id"}
 	apptest.Call[any](t, p, http.MethodPut, "/backups/schedule", dailyBackups(target, s3Secret))
 	good := backUpAfter(t, p, 0).Last.File
 
@@ -155,12 +156,12 @@ func TestBackupsInABucketAreVerifiedThereAndRestoredWithoutTheDataFolder(t *test
 			return true
 		})
 		p.AssertRefused(t, "/backups/run", nil, want)
-		list := apptest.Get[site.StoredBackups](t, p, "/backups").Backups
+		list := apptest.Get[operations.StoredBackups](t, p, "/backups").Backups
 		if len(list) != 1 || list[0].Location != good || !list[0].Verified || apptest.Get[api.Status](t, p, "/status").Backup.File != good {
 			t.Errorf("after a failure, the bucket holds %+v", list)
 		}
 	}
-	zone := apptest.Get[site.BackupStatus](t, p, "/backups/schedule").Zone
+	zone := apptest.Get[operations.BackupStatus](t, p, "/backups/schedule").Zone
 	p.Stop(t)
 	expectOutput(t, command.ExitDone, "1 most recent, 0 daily", "backups", "schedule", "--at", "03:00", "--data", p.DataFolder())
 	server.Intercept(nil)

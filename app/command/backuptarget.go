@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // s3SecretVariable can hold the secret access key. No flag does, because other users can see a command line.
@@ -41,7 +41,7 @@ func addS3Flags(e *environment, c *cobra.Command, f *s3Flags) {
 }
 
 // apply overwrites the settings of a target with the flags that were given, and returns the secret, if any.
-func (f s3Flags) apply(target *site.BackupTarget) (secretKey string, err error) {
+func (f s3Flags) apply(target *operations.BackupTarget) (secretKey string, err error) {
 	if !backups.IsS3(target.Location) {
 		if f != (s3Flags{}) || strings.Contains(target.Location, "://") {
 			return "", errNotABucket
@@ -84,7 +84,7 @@ func (f *fileContentFlag) text(flag string) (string, error) {
 
 // target returns the folder or bucket at a location, without using a data folder.
 func (f s3Flags) target(location string) (backups.Target, error) {
-	settings := site.BackupTarget{Location: location}
+	settings := operations.BackupTarget{Location: location}
 	secretKey, err := f.apply(&settings)
 	if err != nil {
 		return nil, err

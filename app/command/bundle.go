@@ -20,7 +20,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/bundle"
 )
 
@@ -39,7 +39,7 @@ func (e *environment) bundleCommand() *cobra.Command {
 }
 
 type bundleFlags struct {
-	request  site.WriteBundleRequest
+	request  operations.WriteBundleRequest
 	partSize string
 }
 
@@ -118,7 +118,7 @@ func parseBytes(text string) (int64, error) {
 
 // exportResult is the JSON output of "bundle export".
 type exportResult struct {
-	site.BundleWriteResult
+	operations.BundleWriteResult
 	Paths []string `json:"paths"`
 }
 
@@ -128,7 +128,7 @@ func (e *environment) exportBundle(ctx context.Context, conn *client, path strin
 	if err := conn.resolveDevices(ctx, &flags.request.For); err != nil {
 		return err
 	}
-	var j site.BundleJob
+	var j operations.BundleJob
 	if err := conn.call(ctx, http.MethodPost, "/bundles", flags.request, &j); err != nil {
 		return err
 	}
@@ -169,11 +169,11 @@ func cancelBundleJob(conn *client, id string) {
 
 // waitForBundleJob polls a job until it has ended, and returns an error if the job failed or was cancelled. If ctx ends between polls, it
 // cancels the job.
-func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id string) (site.BundleJob, error) {
+func (e *environment) waitForBundleJob(ctx context.Context, conn *client, id string) (operations.BundleJob, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
-		var j site.BundleJob
+		var j operations.BundleJob
 		if err := conn.call(ctx, http.MethodGet, "/bundles/jobs/"+id, nil, &j); err != nil {
 			return j, err
 		}

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/bundle"
 )
 
@@ -77,7 +78,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 	if err != nil {
 		return err
 	}
-	request := site.ReadBundleRequest{InspectOnly: inspect}
+	request := operations.ReadBundleRequest{InspectOnly: inspect}
 	for _, file := range files {
 		id, err := uploadBundleFile(ctx, conn, file)
 		if err != nil {
@@ -85,7 +86,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 		}
 		request.Files = append(request.Files, id)
 	}
-	var j site.BundleJob
+	var j operations.BundleJob
 	if err := conn.call(ctx, http.MethodPost, "/bundles/read", request, &j); err != nil {
 		return err
 	}
@@ -100,7 +101,7 @@ func (e *environment) readBundles(ctx context.Context, conn *client, args []stri
 
 // readError returns an error with the reason for each rejected file and the code of the first, or else, unless the bundles are only
 // inspected, the first bundle's problem. The other files were read regardless.
-func readError(read *site.BundleReadResult, inspect bool) error {
+func readError(read *operations.BundleReadResult, inspect bool) error {
 	var code fault.Code
 	var reasons []i18n.Text
 	for _, file := range read.Files {
@@ -130,7 +131,7 @@ func uploadBundleFile(ctx context.Context, conn *client, path string) (string, e
 	if err != nil {
 		return "", err
 	}
-	announced := site.BundleFile{Name: filepath.Base(path), Size: info.Size()}
+	announced := operations.BundleFile{Name: filepath.Base(path), Size: info.Size()}
 	if err := conn.call(ctx, http.MethodPost, "/bundles/files", announced, &announced); err != nil {
 		return "", err
 	}
@@ -213,7 +214,7 @@ func readPartHeader(ctx context.Context, path string) (partHeader, error) {
 const timeFormat = "2006-01-02 15:04:05Z07:00"
 
 // printExportResult prints the files that were written, their size and content, and how many devices can read them.
-func printExportResult(w printer, written *site.BundleWriteResult, paths []string, labels spaceLabels) {
+func printExportResult(w printer, written *operations.BundleWriteResult, paths []string, labels spaceLabels) {
 	size := int64(0)
 	for _, part := range written.Parts {
 		size += part
@@ -240,7 +241,7 @@ func printExportResult(w printer, written *site.BundleWriteResult, paths []strin
 }
 
 // printSpaces prints how many tentative and committed edits a bundle holds for each space, and its number of attachments.
-func printSpaces(w printer, spaces []site.BundleSpace, files int, labels spaceLabels) {
+func printSpaces(w printer, spaces []operations.BundleSpace, files int, labels spaceLabels) {
 	for _, s := range spaces {
 		var committed i18n.Text
 		switch {
@@ -273,7 +274,7 @@ func printSpaceLine(w printer, space string, facts ...i18n.Text) {
 }
 
 // describeOrigin says who made a bundle, as far as that is known, and when.
-func describeOrigin(info *site.BundleInfo, zone *time.Location) i18n.Text {
+func describeOrigin(info *operations.BundleInfo, zone *time.Location) i18n.Text {
 	author := i18n.Verbatim(info.Device.Name)
 	if author.IsZero() {
 		author = i18n.T("command.unnamedDevice", "device {{.id}}", "id", info.Device.ID)
@@ -287,7 +288,7 @@ func describeOrigin(info *site.BundleInfo, zone *time.Location) i18n.Text {
 }
 
 // printReadResult prints the refused files and then, for each bundle, its content if inspect is true or else what was imported.
-func printReadResult(w printer, read *site.BundleReadResult, inspect bool, labels spaceLabels, zone *time.Location) {
+func printReadResult(w printer, read *operations.BundleReadResult, inspect bool, labels spaceLabels, zone *time.Location) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
 			w.println(i18n.T("command.fileRejected", "{{.file}} was rejected.", "file", file.Name)) // readError gives the reason
@@ -308,7 +309,7 @@ func printReadResult(w printer, read *site.BundleReadResult, inspect bool, label
 }
 
 // printInspection prints a bundle's content or why it cannot be read, the sections encrypted for others, and the missing parts.
-func printInspection(w printer, info *site.BundleInfo, labels spaceLabels) {
+func printInspection(w printer, info *operations.BundleInfo, labels spaceLabels) {
 	if info.Trouble != nil {
 		fmt.Fprintln(w, info.Trouble.Sentence)
 	} else {
@@ -324,7 +325,7 @@ func printInspection(w printer, info *site.BundleInfo, labels spaceLabels) {
 }
 
 // printMissingParts lists the missing and the present parts of an incomplete bundle. It prints nothing for a complete one.
-func printMissingParts(w printer, info *site.BundleInfo) {
+func printMissingParts(w printer, info *operations.BundleInfo) {
 	if len(info.Missing) == 0 {
 		return
 	}
@@ -339,7 +340,7 @@ func printMissingParts(w printer, info *site.BundleInfo) {
 }
 
 // printImported prints what a bundle added, parked or skipped in each space, its new attachments and its missing parts.
-func printImported(w printer, info *site.BundleInfo, labels spaceLabels) {
+func printImported(w printer, info *operations.BundleInfo, labels spaceLabels) {
 	if !info.Changed && len(info.Missing) == 0 && info.Trouble == nil && !hasSkippedData(info) {
 		w.println(i18n.T("command.bundleKnown", "This device already has everything in the bundle. Nothing was changed."))
 	}
@@ -373,8 +374,8 @@ func printImported(w printer, info *site.BundleInfo, labels spaceLabels) {
 }
 
 // hasSkippedData reports whether importing a bundle skipped anything. A skipped snapshot or section has a reason but no count.
-func hasSkippedData(info *site.BundleInfo) bool {
-	return slices.ContainsFunc(info.Taken, func(t site.BundleSpaceResult) bool {
+func hasSkippedData(info *operations.BundleInfo) bool {
+	return slices.ContainsFunc(info.Taken, func(t operations.BundleSpaceResult) bool {
 		return t.Skipped+t.CommittedSkipped > 0 || len(t.Why) > 0
 	})
 }

@@ -24,6 +24,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 	"holdfast/backend/web"
 )
 
@@ -42,8 +43,8 @@ type client struct {
 	flags    *pflag.FlagSet // of the command, to name them in errors; may be nil
 	warnings io.Writer
 
-	mark    *site.EditMark // taken before the first write
-	records []string       // the ids of the records that the command changes; none: any record
+	mark    *conflict.EditMark // taken before the first write
+	records []string           // the ids of the records that the command changes; none: any record
 }
 
 // connect connects to the running Holdfast, or opens the data folder itself, and signs in if HOLDFAST_USER or HOLDFAST_PIN is set. A folder
@@ -119,7 +120,7 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 	if conn.mark != nil {
 		request["mark"] = conn.mark
 	}
-	var result site.CommitWaitResult
+	var result conflict.CommitWaitResult
 	if err := conn.call(ctx, http.MethodPost, "/sync/settle", request, &result); err != nil {
 		return err
 	}

@@ -22,11 +22,12 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // inviteCommand builds "holdfast invite", which creates an invite for a desktop or node and prints it with its expiry time.
 func (e *environment) inviteCommand() *cobra.Command {
-	request := site.InviteRequest{}
+	request := operations.InviteRequest{}
 	var recoveryKey string
 	c := &cobra.Command{
 		Use: "invite", Short: e.text(i18n.T("command.inviteShort", "Create an invitation for a desktop or node")), Args: noArgs,
@@ -38,7 +39,7 @@ func (e *environment) inviteCommand() *cobra.Command {
 				}
 			}
 			return e.withWritingClient(c.Context(), func(conn *client) error {
-				var invite site.Invite
+				var invite operations.Invite
 				var err error
 				if request.Person, err = conn.personID(c.Context(), request.Person); err == nil {
 					err = conn.call(c.Context(), http.MethodPost, "/sync/invites", request, &invite)
@@ -87,7 +88,7 @@ func (c *client) isEmbeddedNode(ctx context.Context) bool {
 }
 
 // inviteeRoleNotice says which role the invited person gets by joining. It is empty if they keep their roles, or if the device has no user.
-func (c *client) inviteeRoleNotice(ctx context.Context, request site.InviteRequest) i18n.Text {
+func (c *client) inviteeRoleNotice(ctx context.Context, request operations.InviteRequest) i18n.Text {
 	if request.Person == "" {
 		if request.Role != identity.RoleDesktop {
 			return i18n.Text{}
@@ -96,7 +97,7 @@ func (c *client) inviteeRoleNotice(ctx context.Context, request site.InviteReque
 			"command.inviteeNew", "The new person gets the Technician role, or the Administrator role if the cluster has no people yet.",
 		)
 	}
-	var person site.RecordDetail
+	var person api.RecordDetail
 	if err := c.call(ctx, http.MethodGet, "/records/"+request.Person, nil, &person); err != nil {
 		// The invitation exists and is shown only once, so this must not fail the command.
 		return i18n.T("command.inviteeUnknown", "If the person has no role yet, they get the Technician role by joining.")
@@ -279,7 +280,7 @@ func (e *environment) statusCommand() *cobra.Command {
 				if status.Outage == nil {
 					return
 				}
-				var delays site.Delays
+				var delays operations.Delays
 				if err := conn.call(ctx, http.MethodGet, "/sync/delays", nil, &delays); err != nil {
 					w.println(fault.MessageOf(err)) // the status is printed already, so the command does not fail
 					return
@@ -379,7 +380,7 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 }
 
 // printDelays prints the work that is known to wait for the end of an outage, and whether emergency senders are within reach.
-func printDelays(w printer, delays *site.Delays) {
+func printDelays(w printer, delays *operations.Delays) {
 	table := w.table()
 	fmt.Fprintln(table, "\n"+w.headings(i18n.T("command.columnDelayed", "Delayed"), i18n.T("command.columnCount", "Count")))
 	for _, delay := range delays.Delays {
@@ -402,7 +403,7 @@ func (e *environment) doctorCommand() *cobra.Command {
 	return withSelfTest(e, &cobra.Command{
 		Use: "doctor", Short: e.text(i18n.T("command.doctorShort", "Check all data on this device")), Args: noArgs,
 		RunE: e.connected(func(ctx context.Context, conn *client, _ []string) error {
-			var report site.DoctorReport
+			var report operations.DoctorReport
 			if err := conn.call(ctx, http.MethodPost, "/doctor", nil, &report); err != nil {
 				return err
 			}

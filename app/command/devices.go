@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -24,7 +25,7 @@ import (
 // reinstates one, or sets whether it may admit spare laptops.
 func (e *environment) devicesCommand() *cobra.Command {
 	var revoke, reinstate, change, name string
-	var revocation site.RevokeDeviceRequest
+	var revocation operations.RevokeDeviceRequest
 	var sites []string
 	var mayAdmit, dryRun bool
 	c := &cobra.Command{
@@ -88,7 +89,7 @@ func (e *environment) devicesCommand() *cobra.Command {
 				}
 				if len(sites) > 0 {
 					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/sites",
-						site.DeviceSitesRequest{Site: sites[0], Sites: sites[1:]}
+						operations.DeviceSitesRequest{Site: sites[0], Sites: sites[1:]}
 				}
 				if authorises {
 					method, path, body = http.MethodPost, "/sync/devices/"+url.PathEscape(change)+"/may-admit",
@@ -215,7 +216,7 @@ func printDevices(w printer, devices *api.Devices, zone *time.Location) {
 }
 
 // admissionNote says whether a device may admit spare laptops and who admitted it without a node. It is empty if neither applies.
-func admissionNote(d *site.Device, locale i18n.Locale, zone *time.Location) i18n.Text {
+func admissionNote(d *operations.Device, locale i18n.Locale, zone *time.Location) i18n.Text {
 	var notes []i18n.Text
 	switch {
 	case d.AdmittedBy != nil && d.AdmittedWith == string(enrol.WithRecoveryKey):

@@ -12,9 +12,9 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/asset"
 	discoveryservice "holdfast/backend/itsm/discovery/service"
-	"holdfast/backend/site"
 )
 
 var (
@@ -169,7 +169,7 @@ func writeDiscoveryFindings(w printer, findings []discoveryservice.DiscoveryFind
 	table.Flush()
 }
 
-func describeFoundValue(w printer, d site.ImportDifference) string {
+func describeFoundValue(w printer, d imports.ImportDifference) string {
 	before, after := cmp.Or(d.Here, "–"), cmp.Or(d.There, "–")
 	if d.Field == asset.FieldClass {
 		before, after = w.locale.Term(before), w.locale.Term(after)

@@ -12,20 +12,19 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange/imports"
-	"holdfast/backend/site"
 )
 
 // toolFolders hold no documents, and are often larger than an import may be.
 var toolFolders = []string{".git", ".hg", ".svn", "node_modules"}
 
 // openUpload returns the content of a file or of a folder with documents, and sets the request's size and files.
-func (e *environment) openUpload(path string, request *site.ImportRequest) (io.ReadCloser, error) {
+func (e *environment) openUpload(path string, request *imports.ImportRequest) (io.ReadCloser, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		files, err := e.listFolder(path)
 		if err != nil {
 			return nil, err
 		}
-		hasDocument := slices.ContainsFunc(files, func(file site.ImportFile) bool {
+		hasDocument := slices.ContainsFunc(files, func(file imports.ImportFile) bool {
 			return imports.IsDocumentName(file.Path) || filepath.Base(file.Path) == "entities.xml" // of an extracted Confluence export
 		})
 		if hasDocument || len(files) > 0 && imports.HoldsDocuments(*request) {
@@ -42,7 +41,7 @@ func (e *environment) openUpload(path string, request *site.ImportRequest) (io.R
 }
 
 // listFolder returns the regular files in a folder and below it. It follows no links, which could lead to private files.
-func (e *environment) listFolder(folder string) (files []site.ImportFile, err error) {
+func (e *environment) listFolder(folder string) (files []imports.ImportFile, err error) {
 	err = fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
 		var info fs.FileInfo
 		if err == nil {
@@ -54,7 +53,7 @@ func (e *environment) listFolder(folder string) (files []site.ImportFile, err er
 		case info.IsDir() && slices.Contains(toolFolders, info.Name()):
 			return fs.SkipDir
 		case info.Mode().IsRegular():
-			files = append(files, site.ImportFile{Path: name, Size: info.Size()})
+			files = append(files, imports.ImportFile{Path: name, Size: info.Size()})
 		case !info.IsDir():
 			e.stderr().println(i18n.T("command.linkSkipped", "Warning: {{.path}} is a link or special file and is skipped.", "path", name))
 		}
@@ -64,7 +63,7 @@ func (e *environment) listFolder(folder string) (files []site.ImportFile, err er
 }
 
 // readFolder returns the request's files, one after another.
-func readFolder(folder string, request *site.ImportRequest) (io.ReadCloser, error) {
+func readFolder(folder string, request *imports.ImportRequest) (io.ReadCloser, error) {
 	for _, file := range request.Files {
 		request.Size += file.Size
 	}
@@ -84,7 +83,7 @@ func readFolder(folder string, request *site.ImportRequest) (io.ReadCloser, erro
 }
 
 // printDocuments lists the pages with their warnings, the skipped files, and what to do next.
-func printDocuments(w printer, documents *site.ImportDocuments) {
+func printDocuments(w printer, documents *imports.ImportDocuments) {
 	if documents == nil {
 		return
 	}
@@ -110,13 +109,13 @@ func printDocuments(w printer, documents *site.ImportDocuments) {
 	if hasNamesake && !documents.ReplacesNamesakes {
 		w.println(i18n.T("command.namesakePages", "Existing pages with the same name are kept, unless you use --answer namesakes=replace."))
 	}
-	if documents.Kind == site.ImportRunbook {
+	if documents.Kind == imports.ImportRunbook {
 		w.println(runbooksInDraft)
 	}
 }
 
 // unansweredReadersError returns an error with the flags that say who may read the pages, if the import needs one of them.
-func unansweredReadersError(documents *site.ImportDocuments) error {
+func unansweredReadersError(documents *imports.ImportDocuments) error {
 	if !documents.LacksReaders() {
 		return nil
 	}
@@ -124,7 +123,7 @@ func unansweredReadersError(documents *site.ImportDocuments) error {
 		"command.pageReaders",
 		"Nothing was imported, because Confluence's permissions cannot be read. If all agents may read these pages, use --answer readers=agents. Leave out others with --answer page:PATH=skip.",
 	)
-	if documents.Kind != site.ImportRunbook {
+	if documents.Kind != imports.ImportRunbook {
 		question = i18n.Join(" ", question, i18n.T(
 			"command.pageReadersPortal", "If everybody in the portal may read them once they are published, use --answer readers=portal.",
 		))

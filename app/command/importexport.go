@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -41,7 +42,7 @@ func (e *environment) importCommand() *cobra.Command {
 	}
 	c.Flags().
 		StringVar(
-			&flags.as, "as", site.ImportAuto,
+			&flags.as, "as", imports.ImportAuto,
 			e.text(i18n.T(
 				"command.importAsFlag",
 				"format of FILE, if it is not detected correctly: jsonl (a Holdfast export), csv (a table or workbook with one record per row), documents (Word, HTML, Markdown or Confluence) or servicenow-log (an incident event log)",
@@ -164,7 +165,7 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 
 // withTitleHint adds advice on --column and --kind to the error that no column of an imported table is mapped to the title. It returns
 // other errors unchanged.
-func withTitleHint(err error, table *site.ImportTable) error {
+func withTitleHint(err error, table *imports.ImportTable) error {
 	cause, isFault := errors.AsType[*fault.Fault](err)
 	if !isFault || cause.Op != exchange.OpMapTitle || table == nil || len(table.Columns) == 0 {
 		return err
@@ -178,7 +179,7 @@ func withTitleHint(err error, table *site.ImportTable) error {
 }
 
 // failedLinesError returns an error if any lines could not be imported, so that scripts notice.
-func failedLinesError(plan *site.ImportPlan) error {
+func failedLinesError(plan *imports.ImportPlan) error {
 	if plan == nil || plan.Failed == 0 {
 		return nil
 	}
@@ -199,9 +200,11 @@ func failedLinesError(plan *site.ImportPlan) error {
 }
 
 // uploadImport creates an import job and uploads the file to it in chunks, showing the progress.
-func (e *environment) uploadImport(ctx context.Context, conn *client, path string, flags importFlags, line *progress) (site.Import, error) {
-	var x site.Import
-	request := site.ImportRequest{As: flags.as, Kind: flags.kind, Name: filepath.Base(path)}
+func (e *environment) uploadImport(
+	ctx context.Context, conn *client, path string, flags importFlags, line *progress,
+) (imports.Import, error) {
+	var x imports.Import
+	request := imports.ImportRequest{As: flags.as, Kind: flags.kind, Name: filepath.Base(path)}
 	file, err := e.openUpload(path, &request)
 	if err != nil {
 		return x, err
@@ -229,12 +232,12 @@ const pollInterval = 100 * time.Millisecond
 
 // waitForImport polls an import, showing its progress, until it reaches state. It returns an error if the import fails or is cancelled, or
 // if ctx ends.
-func waitForImport(ctx context.Context, conn *client, id, state string, line *progress) (site.Import, error) {
+func waitForImport(ctx context.Context, conn *client, id, state string, line *progress) (imports.Import, error) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	defer line.clear()
 	for {
-		var x site.Import
+		var x imports.Import
 		if err := conn.call(ctx, http.MethodGet, "/imports/"+id, nil, &x); err != nil {
 			return x, err
 		}
@@ -268,7 +271,7 @@ func waitForImport(ctx context.Context, conn *client, id, state string, line *pr
 
 // describeProgress describes how far an import is. A table is read once before its rows are checked, and their total is unknown until
 // then.
-func describeProgress(x *site.Import) i18n.Text {
+func describeProgress(x *imports.Import) i18n.Text {
 	switch {
 	case x.Total > 0 && x.State == "planning":
 		return i18n.T(
@@ -289,7 +292,7 @@ func describeProgress(x *site.Import) i18n.Text {
 }
 
 // printPlan prints the counts, matches, differences, warnings and errors of an import plan (dryRun) or result.
-func printPlan(w printer, plan *site.ImportPlan, kinds kindLabels, dryRun bool) {
+func printPlan(w printer, plan *imports.ImportPlan, kinds kindLabels, dryRun bool) {
 	if len(plan.Create) == 0 && plan.Change+plan.Skip+plan.Failed == 0 {
 		w.println(i18n.T("command.importEmpty", "The file has no rows, so there is nothing to import."))
 		return
@@ -377,7 +380,7 @@ func printPlan(w printer, plan *site.ImportPlan, kinds kindLabels, dryRun bool) 
 }
 
 // printMatches counts the names that match existing records exactly, and lists those that are spelled differently.
-func printMatches(w printer, matches []site.ImportMatch, kinds kindLabels) {
+func printMatches(w printer, matches []imports.ImportMatch, kinds kindLabels) {
 	same := map[string]int{}
 	for _, match := range matches {
 		if name, _, _ := strings.Cut(match.Name, " <"); name == match.Title {

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/app/command"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestAnInventoryImportNamesItsKeyColumn(t *testing.T) {
@@ -21,7 +21,7 @@ func TestAnInventoryImportNamesItsKeyColumn(t *testing.T) {
 	} {
 		file := filepath.Join(t.TempDir(), "inventory.json")
 		must(t, os.WriteFile(file, []byte(`{"deviceid": "`+want+`-2026-03-01-09-00-00", "content": {`+content+`}}`), 0o600))
-		var result site.Import
+		var result imports.Import
 		must(t, json.Unmarshal([]byte(expectOutput(t, command.ExitDone, "", "import", file, "--json", "--data", p.DataFolder())), &result))
 		if result.Table.Key != want {
 			t.Errorf("the key is %q, want %q", result.Table.Key, want)

@@ -7,13 +7,13 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestTheImportPlanPrintsDatesWithoutATime(t *testing.T) {
 	t.Parallel()
 	var out strings.Builder
-	printPlan(printer{Writer: &out}, &site.ImportPlan{Change: 1, Differences: []site.ImportDifference{
+	printPlan(printer{Writer: &out}, &imports.ImportPlan{Change: 1, Differences: []imports.ImportDifference{
 		{Label: "Warranty until", Day: true, There: "2028-01-31T00:00:00+01:00"}, {Label: "Start", There: "2028-01-31T10:00:00Z"},
 	}}, nil, false)
 	for _, want := range []string{`Warranty until: from “” to “2028-01-31”`, `Start: from “” to “2028-01-31T10:00:00Z”`} {
@@ -25,7 +25,7 @@ func TestTheImportPlanPrintsDatesWithoutATime(t *testing.T) {
 
 func TestTheTitleHintIsOnlyAddedWhereTheTitleIsTheCause(t *testing.T) {
 	t.Parallel()
-	table := &site.ImportTable{Columns: []site.ImportColumn{{Name: "Topic"}}}
+	table := &imports.ImportTable{Columns: []imports.ImportColumn{{Name: "Topic"}}}
 	for op, want := range map[string]bool{exchange.OpMapTitle: true, "exchange.Read": false} {
 		message := fault.SentenceOf(withTitleHint(fault.New(fault.Invalid, op, i18n.Verbatim("The file is not valid.")), table))
 		if !strings.HasPrefix(message, "The file is not valid.") || strings.Contains(message, "--column 'Topic=title'") != want {

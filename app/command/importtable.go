@@ -10,11 +10,11 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // unansweredQuestionError returns an error for the first question that must be answered before a table can be imported, or nil.
-func unansweredQuestionError(table *site.ImportTable) error {
+func unansweredQuestionError(table *imports.ImportTable) error {
 	if table == nil {
 		return nil
 	}
@@ -53,7 +53,7 @@ func describeOpenQuestion(about, example string) i18n.Text {
 }
 
 // printProposal prints the proposed mapping of a table's columns and values, and the questions about it.
-func printProposal(w printer, table *site.ImportTable, kinds kindLabels) {
+func printProposal(w printer, table *imports.ImportTable, kinds kindLabels) {
 	if table == nil {
 		return
 	}
@@ -101,7 +101,7 @@ func printProposal(w printer, table *site.ImportTable, kinds kindLabels) {
 }
 
 // printGuesses prints what is assumed about a table, including made-up headings, and asks about its unknown values.
-func printGuesses(w printer, table *site.ImportTable) {
+func printGuesses(w printer, table *imports.ImportTable) {
 	if table == nil {
 		return
 	}
@@ -135,7 +135,7 @@ func printGuesses(w printer, table *site.ImportTable) {
 }
 
 // printHeaderRow says which row is read as the headings, and how to choose another.
-func printHeaderRow(w printer, question site.ImportQuestion) {
+func printHeaderRow(w printer, question imports.ImportQuestion) {
 	for _, choice := range question.Choices {
 		if choice.Key == question.Answer {
 			w.println(i18n.T(
@@ -148,7 +148,7 @@ func printHeaderRow(w printer, question site.ImportQuestion) {
 }
 
 // printDoubtfulColumns asks about the columns whose fields are uncertain, each with the flag that would confirm its suggestion.
-func printDoubtfulColumns(w printer, columns []site.ImportColumn) {
+func printDoubtfulColumns(w printer, columns []imports.ImportColumn) {
 	w.println(i18n.T(
 		"command.questionColumns",
 		"Question: Which fields do these columns hold? Use --answer columns=suggested to accept the fields below, and change any of them with --column.",
@@ -165,7 +165,7 @@ func printDoubtfulColumns(w printer, columns []site.ImportColumn) {
 func quoteFlagValue(pair string) string { return "'" + strings.ReplaceAll(pair, "'", `'\''`) + "'" }
 
 // printLineErrors prints each reason for rejecting lines once.
-func printLineErrors(w printer, rejected []site.ImportError) {
+func printLineErrors(w printer, rejected []imports.ImportError) {
 	lines := map[string][]string{}
 	for _, bad := range rejected {
 		lines[bad.Reason.String()] = append(lines[bad.Reason.String()], strconv.Itoa(bad.Line))
@@ -184,7 +184,7 @@ func printLineErrors(w printer, rejected []site.ImportError) {
 }
 
 // printPreview prints the first new records as they would be stored.
-func printPreview(w printer, values []site.ImportDifference, kinds kindLabels) {
+func printPreview(w printer, values []imports.ImportDifference, kinds kindLabels) {
 	for i, value := range values {
 		if i == 0 || value.Record.ID != values[i-1].Record.ID {
 			w.println(i18n.T(
@@ -207,7 +207,7 @@ func printPreview(w printer, values []site.ImportDifference, kinds kindLabels) {
 
 // describeValueMapping says how a value in an imported file is treated: mapped to a choice, kept as a new value, left empty or unknown.
 // kind is the label of the import's record type, which is shown for a ticket type value that names no other.
-func describeValueMapping(kind i18n.Text, word *site.ImportValueMapping) i18n.Text {
+func describeValueMapping(kind i18n.Text, word *imports.ImportValueMapping) i18n.Text {
 	switch {
 	case word.Key != "":
 		return i18n.Verbatim(word.Key)
@@ -227,7 +227,7 @@ func describeValueMapping(kind i18n.Text, word *site.ImportValueMapping) i18n.Te
 }
 
 // describeWarning explains a warning about a column. A cause that only a newer release knows is shown as it is.
-func describeWarning(warning site.ImportWarning) i18n.Text {
+func describeWarning(warning imports.ImportWarning) i18n.Text {
 	if warning.Kept {
 		return i18n.T(
 			"command.warningKept",
@@ -427,7 +427,7 @@ func describeWarning(warning site.ImportWarning) i18n.Text {
 }
 
 // printWarnings prints each warning of an import with the first line and value that caused it.
-func printWarnings(w printer, warnings []site.ImportWarning) {
+func printWarnings(w printer, warnings []imports.ImportWarning) {
 	for _, warning := range warnings {
 		w.println(i18n.T(
 			"command.importWarning", "Warning: {{.warning}} First in line {{.line}}: “{{.sample}}”", "warning", describeWarning(warning),
@@ -437,7 +437,7 @@ func printWarnings(w printer, warnings []site.ImportWarning) {
 }
 
 // printUnmappedColumns lists the columns that have data but were not imported.
-func printUnmappedColumns(w printer, table *site.ImportTable) {
+func printUnmappedColumns(w printer, table *imports.ImportTable) {
 	if table == nil {
 		return
 	}

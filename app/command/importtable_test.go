@@ -5,16 +5,16 @@ import (
 	"testing"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestUnknownValuesAreOneQuestionAndOneErrorEach(t *testing.T) {
 	var out strings.Builder
 	reason := i18n.Verbatim("Unknown.")
-	printLineErrors(printer{Writer: &out}, []site.ImportError{{Line: 2, Reason: reason}, {Line: 5, Reason: reason}})
-	printGuesses(printer{Writer: &out}, &site.ImportTable{
-		Questions: []site.ImportQuestion{{About: "values", Answer: "unmapped"}},
-		Words:     []site.ImportValueMapping{{Field: "status", Word: "Parked", Suggested: "on_hold", Count: 2}},
+	printLineErrors(printer{Writer: &out}, []imports.ImportError{{Line: 2, Reason: reason}, {Line: 5, Reason: reason}})
+	printGuesses(printer{Writer: &out}, &imports.ImportTable{
+		Questions: []imports.ImportQuestion{{About: "values", Answer: "unmapped"}},
+		Words:     []imports.ImportValueMapping{{Field: "status", Word: "Parked", Suggested: "on_hold", Count: 2}},
 	})
 	if got := out.String(); !strings.HasPrefix(got, "Line 2: Unknown.\nThe same applies to these lines: 5\nQuestion:") ||
 		!strings.Contains(got, "--word 'status:Parked=on_hold'") {

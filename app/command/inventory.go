@@ -11,7 +11,7 @@ import (
 	"holdfast/app/device/hostinventory"
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 type inventoryFlags struct {
@@ -104,6 +104,6 @@ func importInventory(ctx context.Context, e *environment, document []byte, dryRu
 	if err != nil {
 		return err
 	}
-	flags := importFlags{as: site.ImportAuto, dryRun: dryRun}
+	flags := importFlags{as: imports.ImportAuto, dryRun: dryRun}
 	return e.withClient(ctx, func(conn *client) error { return e.importFile(ctx, conn, path, flags) })
 }

@@ -6,8 +6,10 @@ import (
 	"net/http"
 	"strings"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -33,7 +35,7 @@ func (k kindLabels) singular(kind string) i18n.Text { return labelOrKey(k[kind].
 
 // plural returns the plural display name of a record type, or its key if the type is unknown.
 func (k kindLabels) plural(kind string) i18n.Text {
-	if kind == site.ImportRunbook {
+	if kind == imports.ImportRunbook {
 		return i18n.T("command.runbooks", "Runbooks")
 	}
 	return labelOrKey(k[kind].Plural, kind)
@@ -96,7 +98,7 @@ type spaceLabels func(space string) i18n.Text
 // not hide the command's result.
 func newSpaceLabels(ctx context.Context, conn *client) spaceLabels {
 	return func(name string) i18n.Text {
-		var team site.RecordDetail
+		var team api.RecordDetail
 		space := record.Space(name)
 		if space.IsRestricted() && conn.call(ctx, http.MethodGet, "/records/"+space.Team().String(), nil, &team) != nil {
 			return site.SpaceLabel(space, "")

@@ -5,14 +5,14 @@ import (
 	"testing"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestTheImportResultNamesRecordTypesByLabel(t *testing.T) {
 	t.Parallel()
 	var out strings.Builder
 	kinds := kindLabels{"incident": {Label: "Incident", Plural: "Incidents"}}
-	printPlan(printer{&out, i18n.For("de")}, &site.ImportPlan{Create: map[string]int{"incident": 132}}, kinds, false)
+	printPlan(printer{&out, i18n.For("de")}, &imports.ImportPlan{Create: map[string]int{"incident": 132}}, kinds, false)
 	if want := "Störungen erstellt: 132\n"; !strings.HasPrefix(out.String(), want) {
 		t.Errorf("got %q, want it to start with %q", out.String(), want)
 	}

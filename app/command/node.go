@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -129,7 +130,7 @@ func runNode(ctx context.Context, e *environment, o *nodeOptions) (err error) {
 	}
 	switch services := p.Services(); {
 	case services != nil:
-		err = applyFlagsToExistingNode(ctx, services.Sync, services.Device.String(), o)
+		err = applyFlagsToExistingNode(ctx, p.Parts().Cluster, services.Device.String(), o)
 	case o.bootstrap && o.unattended:
 		err = createClusterUnattended(ctx, e, p, o)
 	case o.bootstrap:
@@ -218,7 +219,7 @@ func joinCluster(ctx context.Context, e *environment, p *program.Program, o *nod
 
 // applyFlagsToExistingNode refuses an invite to another cluster, and renames this node, whose id is device, if --device is set. An
 // unattended node keeps its name, because each restart would otherwise undo a renaming by an administrator.
-func applyFlagsToExistingNode(ctx context.Context, sync site.Sync, device string, o *nodeOptions) error {
+func applyFlagsToExistingNode(ctx context.Context, sync operations.Cluster, device string, o *nodeOptions) error {
 	if o.invite != "" {
 		invite, err := enrol.ParseInvite(o.invite)
 		if err != nil {

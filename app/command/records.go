@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
@@ -304,12 +305,12 @@ func (e *environment) showCommand() *cobra.Command {
 
 // findRecord fetches a record by id, number, former number or title, or else as the only hit of a text search. kind restricts the search
 // unless it is "".
-func findRecord(ctx context.Context, conn *client, word, kind string) (*site.RecordDetail, error) {
+func findRecord(ctx context.Context, conn *client, word, kind string) (*api.RecordDetail, error) {
 	id, err := resolveRecordID(ctx, conn, word, kind)
 	if err != nil {
 		return nil, err
 	}
-	var found site.RecordDetail
+	var found api.RecordDetail
 	return &found, conn.call(ctx, http.MethodGet, "/records/"+id, nil, &found)
 }
 
@@ -372,7 +373,7 @@ func fieldText(w printer, field site.FieldView, zone *time.Location) string {
 
 // writeRecord prints a record's number and title, its non-empty fields, conflicts, links, possible duplicates, conversation and allowed
 // transitions.
-func writeRecord(w printer, found *site.RecordDetail, links []site.LinkView, zone *time.Location) {
+func writeRecord(w printer, found *api.RecordDetail, links []site.LinkView, zone *time.Location) {
 	number := displayNumber(found.Number, found.Provisional)
 	fmt.Fprintln(w, strings.TrimSpace(number+"  "+found.Title))
 	out := w.table()

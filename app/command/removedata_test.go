@@ -14,6 +14,7 @@ import (
 	"holdfast/app/command"
 	"holdfast/app/program"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // useTempHome points all of the user's folders at a temporary one, and returns it with the default data folder inside it.
@@ -105,7 +106,7 @@ func TestRemovingTheOnlyCopyOfASiteNeedsConfirmation(t *testing.T) {
 func TestRemovingDataWarnsOfPendingEdits(t *testing.T) {
 	home, _ := useTempHome(t)
 	first := createSite(t, filepath.Join(home, "first"))
-	invite, err := first.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := first.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 	must(t, err)
 	laptop := filepath.Join(home, "laptop")
 	second := openProgram(t, laptop)

@@ -43,7 +43,7 @@ func TestOutputForPeopleNamesTheTeamOfARestrictedSpace(t *testing.T) {
 	team := p.CreateTeam(t, "Security", p)
 	p.CreateIncident(t, apptest.Fields{"restricted_to": team})
 	p.WaitCommitted(t)
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	must(t, err)
 	p.Stop(t)
 	file := filepath.Join(t.TempDir(), "all.bundle")

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -13,7 +14,7 @@ import (
 // Links made from the other record are shown too, and flags read "yes" and not "true".
 func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	number := "PRB-LYO-00001"
-	found := &site.RecordDetail{}
+	found := &api.RecordDetail{}
 	found.Number, found.Title = &number, "VPN closes"
 	found.Fields = []site.FieldView{
 		{Name: "known_error", Label: "Known error", Type: string(record.TypeFlag), Value: true, Display: "true"},
@@ -57,7 +58,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 }
 
 func TestAWithdrawnReplyIsMarked(t *testing.T) {
-	found := &site.RecordDetail{Conversation: []site.ConversationEntry{
+	found := &api.RecordDetail{Conversation: []site.ConversationEntry{
 		{Kind: "reply", Text: "It is fixed", TakenBack: true}, {Kind: "reply", Text: "It is not"},
 	}}
 	var out strings.Builder
@@ -68,7 +69,7 @@ func TestAWithdrawnReplyIsMarked(t *testing.T) {
 }
 
 func TestARecordIsShownWithItsRemovedFields(t *testing.T) {
-	found := &site.RecordDetail{}
+	found := &api.RecordDetail{}
 	found.RemovedFields = []site.FieldView{{Label: "Damage", Type: string(record.TypeMoney), Display: "2.50", Currency: "EUR"}}
 	var out strings.Builder
 	writeRecord(printer{Writer: &out}, found, nil, time.UTC)
@@ -79,7 +80,7 @@ func TestARecordIsShownWithItsRemovedFields(t *testing.T) {
 
 func TestASiteIsShownWithOneTimeZoneRow(t *testing.T) {
 	for zone, want := range map[string]string{"UTC": "Time zone UTC", "Asia/Tokyo": "Time zone Asia/Tokyo Times shown in UTC"} {
-		found := &site.RecordDetail{}
+		found := &api.RecordDetail{}
 		found.Fields = []site.FieldView{{Name: "zone", Label: "Time zone", Type: string(record.TypeText), Value: zone}}
 		var out strings.Builder
 		writeRecord(printer{Writer: &out}, found, nil, time.UTC)
@@ -103,7 +104,7 @@ func TestListsShowThatARecordWasMovedOrMerged(t *testing.T) {
 }
 
 func TestARecordIsShownWithItsConflictingValues(t *testing.T) {
-	found := &site.RecordDetail{}
+	found := &api.RecordDetail{}
 	others := []site.ConcurrentValue{{Display: "260.00", By: &site.Ref{Title: "Ben"}}, {}}
 	found.Fields = []site.FieldView{{Label: "Cost", Type: string(record.TypeMoney), Display: "250.00", Currency: "EUR", Conflicts: others}}
 	found.RemovedFields = []site.FieldView{{Label: "Size", Conflicts: []site.ConcurrentValue{{Display: "big"}}}}

@@ -8,6 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 func TestStatusStatesAnOutageOnceAndExplainsUnconnectedDesktops(t *testing.T) {
@@ -39,7 +40,7 @@ func TestStatusAccountsForAllPendingEditsAndDelayedWork(t *testing.T) {
 	var status api.Status
 	status.Waiting, status.Spaces = 29, []site.SpaceStatus{{Space: "org", Pending: 2}}
 	printStatus(printer{Writer: &out}, &status, time.UTC, labels)
-	printDelays(printer{Writer: &out}, &site.Delays{
+	printDelays(printer{Writer: &out}, &operations.Delays{
 		Delays: []site.Delay{
 			{Label: i18n.Verbatim("Unsent pages"), Count: new(3)}, {Label: i18n.Verbatim("Webhooks"), Count: new(0)},
 			{Label: i18n.Verbatim("Webhooks")},

@@ -22,6 +22,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -147,8 +148,8 @@ func awaitInvitation(ctx context.Context, w printer, file string) (string, error
 // writeInvitations writes an invitation for one node into each file.
 func writeInvitations(ctx context.Context, conn *client, files []string) error {
 	for _, file := range files {
-		var invite site.Invite
-		if err := conn.call(ctx, http.MethodPost, "/sync/invites", site.InviteRequest{Role: identity.RoleNode}, &invite); err != nil {
+		var invite operations.Invite
+		if err := conn.call(ctx, http.MethodPost, "/sync/invites", operations.InviteRequest{Role: identity.RoleNode}, &invite); err != nil {
 			return err
 		}
 		if err := diskfile.Create(file, []byte(invite.Text+"\n"), 0o600); err != nil {

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // openLater opens a program whose clock runs ahead by what has passed.
@@ -51,7 +52,7 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,7 +68,7 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 		commit := other.currentSite().store.Frontier(lyon).Commit
 		return commit, commit >= 10
 	})
-	if err := other.Services().Sync.Pause(); err != nil {
+	if err := other.Parts().Cluster.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	waiting := save(other, 300)
@@ -87,7 +88,7 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	if got := other.currentSite().store.PendingCount(); got != 300 {
 		t.Fatalf("%d edits wait, want 300", got)
 	}
-	if err := other.Services().Sync.Resume(); err != nil {
+	if err := other.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "the device to catch up", func() (any, bool) {

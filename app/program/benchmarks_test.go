@@ -25,6 +25,7 @@ import (
 	"holdfast/backend/itsm/ticket/tickettest"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // openWith is Open for tests. A program that is still running is closed before its folder is removed.
@@ -79,7 +80,7 @@ func joinDesktop(b testing.TB, p *Program, folder string) *Program {
 
 func joinDesktopAs(b testing.TB, p *Program, folder, person string) *Program {
 	b.Helper()
-	invite, err := p.Services().Sync.Invite(b.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Parts().Cluster.Invite(b.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // waitForSyncStatus waits until the sync status satisfies a condition.
@@ -52,7 +53,7 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, q)
-	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +61,7 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 		t.Fatal(err)
 	}
 	waitForSyncStatus(t, q, "the device to be up to date", func(s site.SyncStatus) bool { return s.State == "up_to_date" })
-	sharing := q.Services().Sync
+	sharing := q.Parts().Cluster
 	if err := sharing.Pause(); err != nil {
 		t.Fatal(err)
 	}

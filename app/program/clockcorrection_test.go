@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // TestAClockThatRunsBehindIsCorrected checks that a desktop whose clock is an hour behind uses the node's time, that the node records
@@ -26,7 +27,7 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer closeProgram(t, q)
-	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +48,7 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 	waitForSyncStatus(t, q, "a suspicious clock on a synced device", func(s site.SyncStatus) bool {
 		return s.Clock.Suspicious && s.State == "up_to_date"
 	})
-	if err := q.Services().Sync.Pause(); err != nil { // without a network too
+	if err := q.Parts().Cluster.Pause(); err != nil { // without a network too
 		t.Fatal(err)
 	}
 	made := createTentativeTicket(t, q)
@@ -55,7 +56,7 @@ func TestAClockThatRunsBehindIsCorrected(t *testing.T) {
 		t.Errorf("what it writes bears %s", at)
 	}
 	clock.advance(time.Hour)
-	if err := q.Services().Sync.Resume(); err != nil {
+	if err := q.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waittest.Equal(t, "the clock offset", 0, func() time.Duration { return off() })

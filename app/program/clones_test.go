@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // A desktop's disk is cloned and both copies are used. Administrators are warned on their own devices until one confirms that only one
@@ -112,7 +113,7 @@ func swapFolders(t *testing.T, a, b string) {
 // checkNamed returns the health check with the given name from the Sync screen, or the zero Check.
 func checkNamed(t *testing.T, p *Program, name string) (check site.Check) {
 	t.Helper()
-	checks := callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
+	checks := callAPIAndDecode[operations.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
 	if i := slices.IndexFunc(checks, func(c site.Check) bool { return c.Name == name }); i >= 0 {
 		check = checks[i]
 	}

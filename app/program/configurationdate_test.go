@@ -8,7 +8,7 @@ import (
 // The first configuration commit has a fixed date on every device; the site's founding time must be shown instead.
 func TestAConfigurationIsNotOlderThanItsSite(t *testing.T) {
 	p, _ := foundWithDraft(t)
-	status, err := p.Services().Config.Status(t.Context())
+	status, err := p.Parts().Config.Status(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/porttest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/tunnel"
 )
 
@@ -35,7 +36,7 @@ func TestJoiningAndRenewingThroughTheGateway(t *testing.T) {
 	gateway.StartTLS()
 	_, err := node.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ada Lovelace"})
 	check(err)
-	invite, err := node.Cluster().Invite(t.Context(), site.InviteRequest{Role: "desktop"})
+	invite, err := node.Cluster().Invite(t.Context(), operations.InviteRequest{Role: "desktop"})
 	check(err)
 
 	laptop := open(Config{})

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // TestADesktopMovesToAnotherSiteWhileItRuns changes a desktop's home: what waited at the old one is handed over, and what its person
@@ -24,24 +25,26 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	other := joinDesktop(t, p, t.TempDir())
 	defer func() { closeProgram(t, other) }()
 	device := other.folder.Device.ID().String()
-	if err := other.Services().Sync.SetSites(t.Context(), device, site.DeviceSitesRequest{Site: "BER"}); !fault.Is(err, fault.Forbidden) {
+	if err := other.Parts().Cluster.SetSites(
+		t.Context(), device, operations.DeviceSitesRequest{Site: "BER"},
+	); !fault.Is(err, fault.Forbidden) {
 		t.Fatalf("a technician may choose sites: %v", err)
 	}
-	if err := other.Services().Sync.Pause(); err != nil {
+	if err := other.Parts().Cluster.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	waiting := createTentativeTicket(t, other)
-	set := func(wish site.DeviceSitesRequest) {
+	set := func(wish operations.DeviceSitesRequest) {
 		t.Helper()
-		if err := p.Services().Sync.SetSites(t.Context(), device, wish); err != nil {
+		if err := p.Parts().Cluster.SetSites(t.Context(), device, wish); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := p.Services().Sync.SetSites(t.Context(), device, site.DeviceSitesRequest{Site: "B E R"}); !fault.Is(err, fault.Invalid) {
+	if err := p.Parts().Cluster.SetSites(t.Context(), device, operations.DeviceSitesRequest{Site: "B E R"}); !fault.Is(err, fault.Invalid) {
 		t.Fatalf("a code with spaces is taken: %v", err)
 	}
-	set(site.DeviceSitesRequest{Site: "BER"})
-	if err := other.Services().Sync.Resume(); err != nil {
+	set(operations.DeviceSitesRequest{Site: "BER"})
+	if err := other.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "the desktop to work for BER only", func() (any, bool) {
@@ -58,22 +61,22 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 		return state, err == nil && state != nil && state.Space == berlin
 	})
 
-	set(site.DeviceSitesRequest{Site: "BER", Sites: []string{"HAM"}})
+	set(operations.DeviceSitesRequest{Site: "BER", Sites: []string{"HAM"}})
 	waittest.For(t, "the sites BER and HAM", func() (any, bool) {
 		sites := other.currentSite().replica.Trust.Identity().Sites
 		return sites, slices.Equal(sites, []string{"BER", "HAM"})
 	})
-	devices, err := p.Services().Sync.Devices(t.Context())
+	devices, err := p.Parts().Cluster.Devices(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.ContainsFunc(devices, func(d site.Device) bool {
+	if !slices.ContainsFunc(devices, func(d operations.Device) bool {
 		return d.ID == device && d.Site == "BER" && slices.Equal(d.Sites, []string{"HAM"})
 	}) {
 		t.Errorf("the devices are %+v", devices)
 	}
 
-	set(site.DeviceSitesRequest{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
+	set(operations.DeviceSitesRequest{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
 	waittest.True(t, "the desktop to be back in LYO with all its tickets", func() bool {
 		services := other.Services()
 		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) &&
@@ -139,7 +142,7 @@ func TestChangingANodesAddress(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sync, moved := p.Services().Sync, net.JoinHostPort("localhost", port)
+	sync, moved := p.Parts().Cluster, net.JoinHostPort("localhost", port)
 	for _, wrong := range []struct {
 		id, address string
 		code        fault.Code

@@ -23,8 +23,10 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -217,21 +219,21 @@ func leaveTraces(t *testing.T, p *Program) record.ID {
 	p.site.feed.CatchUp(t.Context())
 	p.site.feed.FlushIndex(t.Context())
 	saveDraftText(t, p, made, "title", secret)
-	imports, table := p.Services().Exchange, []byte("title\n"+secret+"\n")
-	x, err := imports.Begin(t.Context(), site.ImportRequest{As: "csv", Name: "keys.csv", Size: int64(len(table))})
+	importer, table := p.Imports(), []byte("title\n"+secret+"\n")
+	x, err := importer.Begin(t.Context(), imports.ImportRequest{As: "csv", Name: "keys.csv", Size: int64(len(table))})
 	if err != nil {
 		t.Fatal(err)
 	}
 	const half = 20
 	err = errors.Join(
-		imports.Chunk(t.Context(), x.ID, 0, table[:half]),
-		imports.Chunk(t.Context(), x.ID, 1, table[half:]),
-		imports.Plan(t.Context(), x.ID, "", site.ImportCorrections{}),
+		importer.Chunk(t.Context(), x.ID, 0, table[:half]),
+		importer.Chunk(t.Context(), x.ID, 1, table[half:]),
+		importer.Plan(t.Context(), x.ID, "", imports.ImportCorrections{}),
 	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if plan := waitForImportState(t, imports, x.ID, "planned").Plan; plan.Create[ticket.Incident] != 1 ||
+	if plan := waitForImportState(t, importer, x.ID, "planned").Plan; plan.Create[ticket.Incident] != 1 ||
 		!slices.Equal(plan.Samples, []string{secret}) {
 		t.Errorf("the table on its way in is read as %+v", plan)
 	}
@@ -352,7 +354,7 @@ func TestNoKeyringForANewFolder(t *testing.T) {
 func TestJoiningWithEncryption(t *testing.T) {
 	host := foundSite(t, t.TempDir())
 	defer closeProgram(t, host)
-	invite, err := host.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := host.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

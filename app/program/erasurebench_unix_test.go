@@ -27,7 +27,7 @@ func BenchmarkErasure(b *testing.B) {
 		b.Run(fmt.Sprint(count), func(b *testing.B) {
 			p := foundSite(b, b.TempDir())
 			defer closeProgram(b, p)
-			if _, err := p.Services().Sync.RecoveryKey(b.Context(), false); err != nil {
+			if _, err := p.Parts().Cluster.RecoveryKey(b.Context(), false); err != nil {
 				b.Fatal(err)
 			}
 			fields := map[string]any{"title": "HR", "members": []string{p.site.actor().Person.String()}}
@@ -71,7 +71,7 @@ func BenchmarkErasure(b *testing.B) {
 				}
 				compareSaves(b, p, "purge", func() { erase(); purge(b, p) })
 				compareSaves(b, p, "backup", func() {
-					if _, err := p.Services().Sync.Backup(b.Context(), filepath.Join(b.TempDir(), "backup.age")); err != nil {
+					if _, err := p.Parts().Cluster.Backup(b.Context(), filepath.Join(b.TempDir(), "backup.age")); err != nil {
 						b.Error(err)
 					}
 				})

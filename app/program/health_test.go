@@ -11,6 +11,8 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
+	"holdfast/backend/site/operations"
 )
 
 // TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded loses a record's creation with a disk. A later edit of the record says why it
@@ -38,7 +40,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	waiting := callAPIAndDecode[site.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[conflict.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 2 {
 		t.Fatalf("waiting are %+v", waiting)
 	}
@@ -54,7 +56,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 	if answer := callAPI(t, p, http.MethodPost, "/sync/give-up", giveUp(second.Edit)); answer.Code != http.StatusConflict {
 		t.Errorf("what waits for nothing that is gone is given up: %s", answer.Body)
 	}
-	callAPIAndDecode[site.PendingEdits](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
+	callAPIAndDecode[conflict.PendingEdits](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
 	waitCommitted(t, p)
 	if state, err := p.site.store.Committed(kept); err != nil || state == nil {
 		t.Errorf("what waited behind it is %v, %v", state, err)
@@ -62,7 +64,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 	if o, found := p.site.store.Outcome(ids[0]); !found || o.Result != record.Parked {
 		t.Errorf("the outcome is %+v", o)
 	}
-	if review := callAPIAndDecode[site.ConflictReview](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
+	if review := callAPIAndDecode[conflict.ConflictReview](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
 		t.Errorf("it is still to be looked at: %+v", review)
 	}
 }
@@ -70,7 +72,7 @@ func TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded(t *testing.T) {
 func TestClusterHealthShowsRecoverability(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
-	care := callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
+	care := callAPIAndDecode[operations.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey != nil || care.Backup != nil || !care.MakesKeys || !care.MayManage || !care.Node || len(care.Recoveries) > 0 ||
 		care.BackupFile == "" {
 		t.Errorf("a new site's care is %+v", care)
@@ -79,8 +81,8 @@ func TestClusterHealthShowsRecoverability(t *testing.T) {
 		t.Error("the key is empty")
 	}
 	file := filepath.Join(t.TempDir(), "first.age")
-	callAPIAndDecode[site.Backup](t, p, http.MethodPost, "/sync/backup", map[string]string{"file": file})
-	care = callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
+	callAPIAndDecode[operations.Backup](t, p, http.MethodPost, "/sync/backup", map[string]string{"file": file})
+	care = callAPIAndDecode[operations.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey == nil || care.Backup == nil || care.Backup.File != file || filepath.Dir(care.BackupFile) != filepath.Dir(file) {
 		t.Errorf("a site's care with a key and a backup is %+v", care)
 	}

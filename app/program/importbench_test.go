@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // BenchmarkImport measures importing 20,000 realistic tickets into a new site as a user does it (upload, check, run), and the time
@@ -37,7 +37,7 @@ func BenchmarkImportTables(b *testing.B) {
 	}
 	for b.Loop() {
 		p := foundSite(b, b.TempDir())
-		imports := p.Services().Exchange
+		imports := p.Imports()
 		for _, file := range [][]byte{people, assets} {
 			id := prepareImport(b, imports, file)
 			if err := imports.Run(b.Context(), id); err != nil {
@@ -58,7 +58,7 @@ func BenchmarkCreateWhileImporting(b *testing.B) {
 	file := ticketsAsJSONLines(b, count)
 	for b.Loop() {
 		p := foundSite(b, b.TempDir())
-		imports := p.Services().Exchange
+		imports := p.Imports()
 		id := prepareImport(b, imports, file)
 		if err := imports.Run(b.Context(), id); err != nil {
 			b.Fatal(err)
@@ -85,7 +85,7 @@ func BenchmarkCreateWhileImporting(b *testing.B) {
 // runImport imports a JSON Lines file and checks how many tickets it created.
 func runImport(b testing.TB, p *Program, file []byte, count int) {
 	b.Helper()
-	imports := p.Services().Exchange
+	imports := p.Imports()
 	id := prepareImport(b, imports, file)
 	if err := imports.Run(b.Context(), id); err != nil {
 		b.Fatal(err)
@@ -96,28 +96,28 @@ func runImport(b testing.TB, p *Program, file []byte, count int) {
 }
 
 // prepareImport uploads a file and has it checked.
-func prepareImport(b testing.TB, imports site.Exchange, file []byte) (id string) {
+func prepareImport(b testing.TB, importer *imports.Imports, file []byte) (id string) {
 	b.Helper()
-	x, err := imports.Begin(b.Context(), site.ImportRequest{As: site.ImportAuto, Name: "tickets", Size: int64(len(file))})
+	x, err := importer.Begin(b.Context(), imports.ImportRequest{As: imports.ImportAuto, Name: "tickets", Size: int64(len(file))})
 	if err != nil {
 		b.Fatal(err)
 	}
 	for number := 0; len(file) > 0; number++ {
 		piece := file[:min(len(file), 256<<10)]
-		if err := imports.Chunk(b.Context(), x.ID, number, piece); err != nil {
+		if err := importer.Chunk(b.Context(), x.ID, number, piece); err != nil {
 			b.Fatal(err)
 		}
 		file = file[len(piece):]
 	}
-	if err := imports.Plan(b.Context(), x.ID, "", site.ImportCorrections{}); err != nil {
+	if err := importer.Plan(b.Context(), x.ID, "", imports.ImportCorrections{}); err != nil {
 		b.Fatal(err)
 	}
-	waitForImportState(b, imports, x.ID, "planned")
+	waitForImportState(b, importer, x.ID, "planned")
 	return x.ID
 }
 
 // waitForImportState waits until an import reaches a state.
-func waitForImportState(b testing.TB, imports site.Exchange, id, state string) site.Import {
+func waitForImportState(b testing.TB, imports *imports.Imports, id, state string) imports.Import {
 	b.Helper()
 	for {
 		x, err := imports.Import(id)

@@ -63,7 +63,7 @@ func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
 	const count, onTheWay = 6_000, scheduler.MaxUncommitted + 3*limit.BatchEdits
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
-	imports, running := p.Services().Exchange, startTicketImport(t, p, count)
+	imports, running := p.Imports(), startTicketImport(t, p, count)
 	made, last := 0, 0
 	for goesOn := true; goesOn; {
 		id := createTentativeTicket(t, p)
@@ -115,7 +115,7 @@ func TestTheListsShowEverySaveDuringAnImport(t *testing.T) {
 // startTicketImport starts importing generated tickets, and returns the id of the import.
 func startTicketImport(t *testing.T, p *Program, count int) string {
 	t.Helper()
-	imports := p.Services().Exchange
+	imports := p.Imports()
 	running := prepareImport(t, imports, ticketsAsJSONLines(t, count))
 	if err := imports.Run(t.Context(), running); err != nil {
 		t.Fatal(err)

@@ -32,7 +32,7 @@ func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 		if machine, _ := p.Services().Desk.Workflow("incident"); machine.Label("on_hold") != want.state {
 			t.Errorf("%q: a ticket on hold is %q, want %q", language, machine.Label("on_hold"), want.state)
 		}
-		status, err := p.Services().Config.Status(t.Context())
+		status, err := p.Parts().Config.Status(t.Context())
 		if err != nil || status.Draft.Changed > 0 || status.Draft.Waiting {
 			t.Errorf("%q: the draft is not what is published: %+v, %v", language, status, err)
 		}

@@ -40,7 +40,7 @@ func (p *Program) leaveTeams(ctx context.Context, s *activeSite, spaces []record
 			"program.teamNotLeft", "Restricted records could not be erased from this device yet. Holdfast will try again.",
 		))
 	}
-	reopened.services.EmergencyPack.Refresh(ctx)
+	reopened.parts.EmergencyPack.Refresh(ctx)
 	return nil
 }
 

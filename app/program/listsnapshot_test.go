@@ -219,7 +219,7 @@ func TestRestoredListsFollowServiceAndConfiguration(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, err := p.Services().Config.Edit(
+			if _, err := p.Parts().Config.Edit(
 				t.Context(), "sla/critical.yaml", strings.Replace(file.Text, "first_response: 10 minutes", "first_response: 4 minutes", 1),
 				file.Commit,
 			); err != nil {

@@ -23,7 +23,7 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	closeProgram(t, foundSite(t, nodeFolder))
 	p := openAt(t, nodeFolder)
 	defer closeProgram(t, p)
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +41,7 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 		t.Errorf("a recovery beside a node that answers: %v", err)
 	}
 	file, fresh := filepath.Join(t.TempDir(), "backup.age"), filepath.Join(t.TempDir(), "data")
-	if _, err := p.Services().Sync.Backup(t.Context(), file); err != nil {
+	if _, err := p.Parts().Cluster.Backup(t.Context(), file); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := recovery.Restore(
@@ -67,15 +67,15 @@ func TestADeviceIsNamed(t *testing.T) {
 	other := joinDesktop(t, p, t.TempDir())
 	defer closeProgram(t, other)
 	id := other.folder.Device.ID().String()
-	if err := other.Services().Sync.Rename(t.Context(), id, "Mine"); !fault.Is(err, fault.Forbidden) {
+	if err := other.Parts().Cluster.Rename(t.Context(), id, "Mine"); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a technician may name devices: %v", err)
 	}
 	for _, name := range []string{" ", strings.Repeat("long ", 20)} {
-		if err := p.Services().Sync.Rename(t.Context(), id, name); !fault.Is(err, fault.Invalid) {
+		if err := p.Parts().Cluster.Rename(t.Context(), id, name); !fault.Is(err, fault.Invalid) {
 			t.Errorf("the name %q is taken: %v", name, err)
 		}
 	}
-	if err := p.Services().Sync.Rename(t.Context(), id, " Ward 3 "); err != nil {
+	if err := p.Parts().Cluster.Rename(t.Context(), id, " Ward 3 "); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "a peer named Ward 3", func() (any, bool) {

@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket/tickettest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/session"
 )
 
@@ -50,8 +50,8 @@ func siteCodes(count, length int) (codes []string) {
 // assignAndSync gives a desktop further sites besides Lyon, and waits until it has all that the node has.
 func assignAndSync(t testing.TB, node, desktop *Program, codes []string) {
 	t.Helper()
-	request := site.DeviceSitesRequest{Site: "LYO", Sites: codes}
-	if err := node.Services().Sync.SetSites(t.Context(), desktop.folder.Device.ID().String(), request); err != nil {
+	request := operations.DeviceSitesRequest{Site: "LYO", Sites: codes}
+	if err := node.Parts().Cluster.SetSites(t.Context(), desktop.folder.Device.ID().String(), request); err != nil {
 		t.Fatal(err)
 	}
 	waittest.Equal(t, "the number of sites in the certificate", len(codes)+1, func() int {
@@ -73,8 +73,8 @@ func TestADesktopSyncsTheMostSitesWithACertificateThatEveryReleaseAccepts(t *tes
 	codes := siteCodes(limit.SitesMax-1, limit.SiteCodesBytesMax/limit.SitesMax)
 	createSites(t, node, node.site.actor().Person, codes, 1)
 	for name, tooMany := range map[string][]string{"count": siteCodes(limit.SitesMax, 4), "length": siteCodes(200, 32)} {
-		request := site.DeviceSitesRequest{Site: "LYO", Sites: tooMany}
-		if err := node.Services().Sync.SetSites(t.Context(), desktop.folder.Device.ID().String(), request); !fault.Is(err, fault.Invalid) {
+		request := operations.DeviceSitesRequest{Site: "LYO", Sites: tooMany}
+		if err := node.Parts().Cluster.SetSites(t.Context(), desktop.folder.Device.ID().String(), request); !fault.Is(err, fault.Invalid) {
 			t.Errorf("sites beyond the limit of their %s: %v", name, err)
 		}
 	}

@@ -17,11 +17,11 @@ import (
 )
 
 func broughtIn(t testing.TB, p *Program, file string) {
-	running := prepareImport(t, p.Services().Exchange, []byte(file))
-	if err := p.Services().Exchange.Run(t.Context(), running); err != nil {
+	running := prepareImport(t, p.Imports(), []byte(file))
+	if err := p.Imports().Run(t.Context(), running); err != nil {
 		t.Fatal(err)
 	}
-	waitForImportState(t, p.Services().Exchange, running, "done")
+	waitForImportState(t, p.Imports(), running, "done")
 	waitCommitted(t, p)
 }
 

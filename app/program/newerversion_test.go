@@ -10,6 +10,8 @@ import (
 	"holdfast/backend/engine/record"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
+	"holdfast/backend/site/operations"
 )
 
 // What a newer version wrote is kept, and users are told that they need that version: on the record, on the pending edit and on the
@@ -37,7 +39,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		return callAPIAndDecode[ticketservice.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
 	}
 	waits := func() (found site.Check) {
-		checks := callAPIAndDecode[site.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
+		checks := callAPIAndDecode[operations.ClusterHealth](t, p, http.MethodGet, "/sync/care", nil).Checks
 		if i := slices.IndexFunc(checks, func(c site.Check) bool { return c.Name == "needs_newer" }); i >= 0 {
 			found = checks[i]
 		}
@@ -52,7 +54,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		t.Error("a field that is not known here is shown as if nothing were there, or as a change that waits")
 	}
 	write("edit", record.Mutation{Op: record.OpCreate, Record: uuid.Must(uuid.NewV7()), Kind: "hovercraft"})
-	waiting := callAPIAndDecode[site.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[conflict.PendingEdits](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 1 || !waiting.Edits[0].Newer {
 		t.Errorf("a kind of a newer version waits as %+v", waiting)
 	}

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/config"
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 const (
@@ -19,7 +19,7 @@ func replaceInRunbook(t *testing.T, p *Program, old, new string) {
 	t.Helper()
 	file, err := p.Services().Config.File(t.Context(), tableRunbook, "")
 	if err == nil {
-		_, err = p.Services().Config.Edit(t.Context(), tableRunbook, strings.Replace(file.Text, old, new, 1), file.Commit)
+		_, err = p.Parts().Config.Edit(t.Context(), tableRunbook, strings.Replace(file.Text, old, new, 1), file.Commit)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -38,13 +38,13 @@ func overtakeBen(t *testing.T, work func(ben *Program)) (tess, ben *Program) {
 	ben = joinDesktop(t, tess, t.TempDir())
 	t.Cleanup(func() { closeProgram(t, ben) })
 	makeAdministrator(t, tess, ben)
-	if err := ben.Services().Sync.Pause(); err != nil {
+	if err := ben.Parts().Cluster.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	work(ben)
 	replaceInRunbook(t, tess, "Wait 30 s", "Wait 90 s")
 	publish(t, tess)
-	if err := ben.Services().Sync.Resume(); err != nil {
+	if err := ben.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	return tess, ben
@@ -62,7 +62,7 @@ func TestAnOfflineEditOfTheNextRowIsMergedAndPublished(t *testing.T) {
 		})
 	}
 	waittest.True(t, "no conflict to remain", func() bool {
-		actions, err := site.OpenActions(t.Context(), ben.Services())
+		actions, err := ben.Services().Parked().Open(t.Context())
 		return err == nil && len(actions) == 0
 	})
 }
@@ -86,18 +86,18 @@ func TestTheAuthorIsToldOfAnOfflinePublicationThatIsNotApplied(t *testing.T) {
 			waitCommitted(t, ben)
 			ben.site.config.Follow(t.Context())
 			v := ben.Services()
-			_, actions, err := site.OpenConflicts(t.Context(), v)
+			_, actions, err := conflict.Open(t.Context(), conflict.For(v))
 			if err != nil || len(actions) != 1 {
 				t.Fatalf("Ben has %d sync conflicts, want 1: %v", len(actions), err)
 			}
-			card, err := site.OpenActionView(t.Context(), v, actions[0])
+			card, err := conflict.OpenActionView(t.Context(), conflict.For(v), actions[0])
 			if err != nil || !card.Mine || !strings.Contains(card.Options.Refusal.String(), "publish it again under Configuration") {
 				t.Errorf("the conflict does not say what to do: %+v, %v", card.Options, err)
 			}
 			if got := card.Reason.Sentence.String(); !strings.Contains(got, "changes “"+config.NameOf(tableRunbook, inForce(ben))+"”") {
 				t.Errorf("the conflict does not name the runbook: %s", got)
 			}
-			if status, err := v.Config.Status(t.Context()); err != nil || !status.Draft.Overtaken {
+			if status, err := ben.Parts().Config.Status(t.Context()); err != nil || !status.Draft.Overtaken {
 				t.Errorf("the draft's status is %+v, %v", status.Draft, err)
 			}
 			if got := publish(t, ben).State; got != c.state {
@@ -106,7 +106,7 @@ func TestTheAuthorIsToldOfAnOfflinePublicationThatIsNotApplied(t *testing.T) {
 			if file, err := v.Config.File(t.Context(), tableRunbook, ""); err != nil || !strings.HasSuffix(file.Text, c.rows) {
 				t.Errorf("the draft is %q, %v", file.Text, err)
 			}
-			if actions, err := site.OpenActions(t.Context(), v); err != nil || len(actions) != 0 {
+			if actions, err := v.Parked().Open(t.Context()); err != nil || len(actions) != 0 {
 				t.Errorf("%d sync conflicts remain: %v", len(actions), err)
 			}
 		})
@@ -149,7 +149,7 @@ func TestADraftWithChangesOfItsOwnGetsWhatIsPublished(t *testing.T) {
 	tess, ben := overtakeBen(t, func(ben *Program) { replaceInRunbook(t, ben, "Save the log", "Print the log") })
 	const added = "runbooks/tapes.md"
 	waitForConfiguration(t, ben, tess.site.config.Commit())
-	if _, err := tess.Services().Config.Edit(t.Context(), added, "---\ntitle: Tapes\n---\nChange them.\n", ""); err != nil {
+	if _, err := tess.Parts().Config.Edit(t.Context(), added, "---\ntitle: Tapes\n---\nChange them.\n", ""); err != nil {
 		t.Fatal(err)
 	}
 	publish(t, tess)
@@ -157,7 +157,7 @@ func TestADraftWithChangesOfItsOwnGetsWhatIsPublished(t *testing.T) {
 		_, err := ben.Services().Config.File(t.Context(), added, "")
 		return err == nil
 	})
-	if status, err := ben.Services().Config.Status(t.Context()); err != nil || status.Draft.Changed != 1 || len(status.Notices) > 0 {
+	if status, err := ben.Parts().Config.Status(t.Context()); err != nil || status.Draft.Changed != 1 || len(status.Notices) > 0 {
 		t.Errorf("the draft is %+v with the notices %v: %v", status.Draft, status.Notices, err)
 	}
 	if strings.Contains(inForce(ben), "Print the log") {
@@ -173,7 +173,7 @@ func TestADraftThatCannotBeMergedNamesTheFileThatWasPublishedSince(t *testing.T)
 	t.Parallel()
 	tess, ben := overtakeBen(t, func(ben *Program) { replaceInRunbook(t, ben, "Wait 30 s", "Wait 60 s") })
 	waitForConfiguration(t, ben, tess.site.config.Commit())
-	status, err := ben.Services().Config.Status(t.Context())
+	status, err := ben.Parts().Config.Status(t.Context())
 	if err != nil || len(status.Notices) != 1 || status.Notices[0].File != tableRunbook {
 		t.Errorf("the notices are %v: %v", status.Notices, err)
 	}

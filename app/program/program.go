@@ -34,11 +34,13 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/update/selfupdate"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 	"holdfast/backend/site/broadcast"
+	"holdfast/backend/web"
 	"holdfast/sync/enrol"
 )
 
@@ -221,7 +223,7 @@ func (p *Program) openFolder(ctx context.Context) error {
 	}
 	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	isFirstRun := fault.Is(err, fault.NotFound)
-	p.handler = api.New(api.Config{Modules: apiModules(p.installer), Version: p.config.Version, Program: p, Log: p.config.Log})
+	p.handler = api.New(api.Config{Modules: apiModules(p.installer, p.Imports), Version: p.config.Version, Program: p, Log: p.config.Log})
 	if err == nil {
 		err = p.folder.Unlock(p.config.Keys)
 		if p.config.Ask && canUnlockInInterface(err) {
@@ -362,6 +364,22 @@ func (p *Program) Services() *site.Services {
 	services := *p.site.services
 	services.Kinds = p.site.desk.Kinds() // the configuration in force may have other fields by now
 	return &services
+}
+
+// Parts returns the other parts of this device's site, or nil while no site is open.
+func (p *Program) Parts() *web.Parts {
+	if s := p.currentSite(); s != nil {
+		return s.parts
+	}
+	return nil
+}
+
+// Imports returns the service that imports and exports records, or nil while no site is open.
+func (p *Program) Imports() *imports.Imports {
+	if s := p.currentSite(); s != nil {
+		return s.imports
+	}
+	return nil
 }
 
 // Prefs returns this device's own settings.

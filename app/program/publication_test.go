@@ -11,13 +11,13 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // appendToDraftFile appends text to one file of p's draft.
 func appendToDraftFile(t *testing.T, p *Program, name, text string) {
 	t.Helper()
-	config := p.Services().Config
+	config := p.Parts().Config
 	file, err := config.File(t.Context(), name, "")
 	if err != nil {
 		t.Fatal(err)
@@ -31,9 +31,9 @@ func appendToDraftFile(t *testing.T, p *Program, name, text string) {
 	}
 }
 
-func publish(t *testing.T, p *Program) site.Publication {
+func publish(t *testing.T, p *Program) configedit.Publication {
 	t.Helper()
-	publication, err := p.Services().Config.Publish(t.Context(), "Try it")
+	publication, err := p.Parts().Config.Publish(t.Context(), "Try it")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +90,7 @@ func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 	closeProgram(t, p)
 	p = openAt(t, folder)
 	defer closeProgram(t, p)
-	status, err := p.Services().Config.Status(t.Context())
+	status, err := p.Parts().Config.Status(t.Context())
 	if err != nil || status.Draft.Changed != 0 {
 		t.Errorf("the draft changes %d files: %v", status.Draft.Changed, err)
 	}
@@ -103,7 +103,7 @@ func TestPublicationsThatMeetAreMerged(t *testing.T) {
 	other := joinDesktop(t, p, t.TempDir())
 	defer closeProgram(t, other)
 	makeAdministrator(t, p, other)
-	if err := other.Services().Sync.Pause(); err != nil {
+	if err := other.Parts().Cluster.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	appendToDraftFile(t, other, "runbooks/site-cut-off.md", runbook)
@@ -114,7 +114,7 @@ func TestPublicationsThatMeetAreMerged(t *testing.T) {
 	if got := publish(t, p).State; got != "published" {
 		t.Errorf("the publication is %s, want published", got)
 	}
-	if err := other.Services().Sync.Resume(); err != nil {
+	if err := other.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	both := func(at *Program) func() bool {
@@ -148,7 +148,7 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 			away := joinDesktop(t, p, t.TempDir())
 			defer closeProgram(t, away)
 			makeAdministrator(t, p, away)
-			if err := away.Services().Sync.Pause(); err != nil {
+			if err := away.Parts().Cluster.Pause(); err != nil {
 				t.Fatal(err)
 			}
 			for _, line := range []string{"First.\n", "Second.\n"} {
@@ -164,7 +164,7 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 				appendToDraftFile(t, p, "categories.yaml", other)
 				publish(t, p)
 			}
-			if err := away.Services().Sync.Resume(); err != nil {
+			if err := away.Parts().Cluster.Resume(); err != nil {
 				t.Fatal(err)
 			}
 			for _, at := range []*Program{p, away} {
@@ -188,11 +188,11 @@ func TestTechniciansKeepADraftButDoNotPublish(t *testing.T) {
 	defer closeProgram(t, other)
 	waitForDraftToFollow(t, other, p)
 	appendToDraftFile(t, other, "categories.yaml", category)
-	_, err := other.Services().Config.Publish(t.Context(), "Mine")
+	_, err := other.Parts().Config.Publish(t.Context(), "Mine")
 	if !fault.Is(err, fault.Forbidden) {
 		t.Errorf("got %v, want %s", err, fault.Forbidden)
 	}
-	status, err := other.Services().Config.Status(t.Context())
+	status, err := other.Parts().Config.Status(t.Context())
 	if err != nil || status.Draft.Changed != 1 {
 		t.Errorf("%d files of the draft are changed, want 1: %v", status.Draft.Changed, err)
 	}
@@ -201,7 +201,7 @@ func TestTechniciansKeepADraftButDoNotPublish(t *testing.T) {
 func TestWhatDoesNotValidateIsNotPublished(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
-	config := p.Services().Config
+	config := p.Parts().Config
 	file, err := config.File(t.Context(), "roles.yaml", "")
 	if err != nil {
 		t.Fatal(err)
@@ -237,10 +237,10 @@ func TestPublishedCategoriesAreOffered(t *testing.T) {
 
 // publishConflicting makes two desktops publish different lines at the same place from the same version, the second one offline. It
 // returns both publications.
-func publishConflicting(t *testing.T, p, other *Program, name string) (first, second site.Publication) {
+func publishConflicting(t *testing.T, p, other *Program, name string) (first, second configedit.Publication) {
 	t.Helper()
 	makeAdministrator(t, p, other)
-	if err := other.Services().Sync.Pause(); err != nil {
+	if err := other.Parts().Cluster.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	appendToDraftFile(t, other, name, "\nBen: ask the pilot first.\n")
@@ -250,7 +250,7 @@ func publishConflicting(t *testing.T, p, other *Program, name string) (first, se
 	if first.State != "published" || second.State != "waiting" {
 		t.Fatalf("the publications are %s and %s", first.State, second.State)
 	}
-	if err := other.Services().Sync.Resume(); err != nil {
+	if err := other.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waitForConfiguration(t, other, first.Commit)
@@ -322,7 +322,7 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 		return err, err == nil
 	})
 	waitForConfiguration(t, third, first.Commit)
-	merged, err := third.Services().Config.Merge(t.Context(), second.Commit)
+	merged, err := third.Parts().Config.Merge(t.Context(), second.Commit)
 	if err != nil || merged.State != "conflict" || len(merged.Conflicts) != 1 {
 		t.Fatalf("merging gives %+v, %v", merged, err)
 	}
@@ -348,7 +348,7 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 func TestCreatingADraftFileDoesNotOverwriteOne(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
-	config := p.Services().Config
+	config := p.Parts().Config
 	const name = "runbooks/new.md"
 	first, err := config.Edit(t.Context(), name, "---\ntitle: New\n---\n\nFirst.\n", "")
 	if err != nil || len(first.Problems) > 0 {

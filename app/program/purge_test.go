@@ -22,6 +22,7 @@ import (
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 	"holdfast/backend/site/broadcast"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/site/projection"
 )
 
@@ -72,7 +73,7 @@ func TestALargeDatabaseSaysThatItsPurgeWaitsAndRunsItAtShutdown(t *testing.T) {
 	}
 	waitCommitted(t, p)
 	health := p.Store().Health()
-	if checks := site.DeviceChecks(&health); !slices.ContainsFunc(checks, func(c site.Check) bool { return c.Name == "purge" }) {
+	if checks := operations.DeviceChecks(&health); !slices.ContainsFunc(checks, func(c site.Check) bool { return c.Name == "purge" }) {
 		t.Errorf("Health does not mention the purge: %+v", checks)
 	}
 	closeProgram(t, p)

@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // crashCopies copies a data folder as a crash would leave it at each step of a recovery.
@@ -84,7 +84,7 @@ func siteWithLostNodes(t *testing.T) (folder, key string, agreed, waiting record
 	t.Helper()
 	home := t.TempDir()
 	p := foundSite(t, home)
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -201,13 +201,13 @@ func (c *countdown) Err() error {
 func siteWithBackup(t *testing.T) (p *Program, file, key string, id record.ID) {
 	t.Helper()
 	p = foundSite(t, t.TempDir())
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
 	id = createTicket(t, p)
 	file = filepath.Join(t.TempDir(), "monday.age")
-	if _, err := p.Services().Sync.Backup(t.Context(), file); err != nil {
+	if _, err := p.Parts().Cluster.Backup(t.Context(), file); err != nil {
 		t.Fatal(err)
 	}
 	return p, file, key, id
@@ -257,10 +257,10 @@ func TestAnInterruptedBackupCanBeRepeated(t *testing.T) {
 	defer closeProgram(t, p)
 	file := filepath.Join(t.TempDir(), "tuesday.age")
 	broken := 0
-	var made site.Backup
+	var made operations.Backup
 	for n := int64(1); ; n++ {
 		var err error
-		if made, err = p.Services().Sync.Backup(newCountdown(t, n), file); err == nil {
+		if made, err = p.Parts().Cluster.Backup(newCountdown(t, n), file); err == nil {
 			break
 		}
 		broken++
@@ -313,8 +313,8 @@ func TestABackupIsNotDisturbedByAnotherOne(t *testing.T) {
 	defer closeProgram(t, p)
 	file := filepath.Join(t.TempDir(), "tuesday.age")
 	var second error
-	_, err := p.Services().Sync.Backup(&firstErrHook{t.Context(), func() {
-		_, second = p.Services().Sync.Backup(t.Context(), filepath.Join(t.TempDir(), "also tuesday.age"))
+	_, err := p.Parts().Cluster.Backup(&firstErrHook{t.Context(), func() {
+		_, second = p.Parts().Cluster.Backup(t.Context(), filepath.Join(t.TempDir(), "also tuesday.age"))
 	}}, file)
 	if err != nil || !fault.Is(second, fault.Unavailable) {
 		t.Fatalf("the first says %v, the second %v", err, second)
@@ -333,7 +333,7 @@ func siteWithRecoveryKey(t *testing.T) (p, desktop *Program) {
 	t.Helper()
 	p = foundSite(t, t.TempDir())
 	t.Cleanup(func() { closeProgram(t, p) })
-	if _, err := p.Services().Sync.RecoveryKey(t.Context(), false); err != nil {
+	if _, err := p.Parts().Cluster.RecoveryKey(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}
 	desktop = joinDesktop(t, p, t.TempDir())
@@ -348,7 +348,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 	made := createTentativeTicket(t, desktop)
 	waitCommitted(t, desktop)
 	waitForRecord(t, p, made)
-	if _, err := p.Services().Sync.Backup(t.Context(), filepath.Join(t.TempDir(), "monday.age")); err != nil {
+	if _, err := p.Parts().Cluster.Backup(t.Context(), filepath.Join(t.TempDir(), "monday.age")); err != nil {
 		t.Fatal(err)
 	}
 	covered := p.site.store.Frontier(space).Commit
@@ -395,12 +395,12 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		coverage, err := desktop.site.desk.Membership().BackupCoverage(record.SiteSpace("LYO"))
 		return coverage, err == nil && coverage.Commit == 3
 	})
-	if err := desktop.Services().Sync.Pause(); err != nil {
+	if err := desktop.Parts().Cluster.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	announce(desktop, 9)
 	announce(p, 7)
-	if err := desktop.Services().Sync.Resume(); err != nil {
+	if err := desktop.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	covered := func(p *Program) uint64 {

@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // clusterWithLeftBehindNode creates a cluster that was recovered on a desktop while its only node was away. Alone, that node committed
@@ -27,7 +27,7 @@ func clusterWithLeftBehindNode(t *testing.T) (home string, recovered *Program, o
 	t.Helper()
 	home = t.TempDir()
 	p := foundSite(t, home)
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,10 +66,10 @@ func clusterWithLeftBehindNode(t *testing.T) (home string, recovered *Program, o
 
 func inviteFor(t *testing.T, p *Program, role string) string {
 	t.Helper()
-	var invite site.Invite
+	var invite operations.Invite
 	waittest.For(t, "an invite", func() (any, bool) {
 		var err error
-		invite, err = p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: role, Hours: 1})
+		invite, err = p.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: role, Hours: 1})
 		return err, err == nil
 	})
 	return invite.Text
@@ -247,7 +247,7 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	}
 	waitForRecord(t, moved, unshared)
 	waitCommitted(t, desktop)
-	invites, err := moved.Services().Sync.Invites(t.Context())
+	invites, err := moved.Parts().Cluster.Invites(t.Context())
 	if err != nil || len(invites) == 0 || invites[0].Used != nil {
 		t.Errorf("the invite was used: %+v, %v", invites, err)
 	}

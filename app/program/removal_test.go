@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/node"
 )
 
@@ -68,8 +69,8 @@ func TestARevokedNodeLeavesTheRaftCluster(t *testing.T) {
 			defer closeProgram(t, stays)
 			defer closeProgram(t, out)
 			id := out.folder.Device.ID()
-			if err := stays.Services().Sync.Revoke(
-				t.Context(), id.String(), site.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"},
+			if err := stays.Parts().Cluster.Revoke(
+				t.Context(), id.String(), operations.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"},
 			); err != nil {
 				t.Fatal(err)
 			}
@@ -107,7 +108,7 @@ func TestANodeIsNotRevokedWithoutAQuorum(t *testing.T) {
 		leader := p.site.cluster.Node().Leader().Leader
 		return leader, leader == record.DeviceID{}
 	})
-	if err := p.Services().Sync.Remove(t.Context(), id.String()); !fault.Is(err, node.NotLeader) {
+	if err := p.Parts().Cluster.Remove(t.Context(), id.String()); !fault.Is(err, node.NotLeader) {
 		t.Errorf("a node is taken out of a group without a leader: %v", err)
 	}
 	state, err := p.site.store.View(identity.DeviceRecord(id))

@@ -42,6 +42,7 @@ import (
 	"holdfast/backend/site/metriccache"
 	"holdfast/backend/site/projection"
 	"holdfast/backend/site/readmarks"
+	"holdfast/backend/web"
 	"holdfast/sync/enrol"
 	"holdfast/sync/syncer"
 )
@@ -82,6 +83,7 @@ type activeSite struct {
 	pager       *pager.Pager
 	drills      *drill.Runner
 	services    *site.Services
+	parts       *web.Parts
 
 	crashWarnings []site.Check // warnings about a crash of the previous run
 	closers       []func() error
@@ -135,6 +137,7 @@ func (s *activeSite) startServices(ctx context.Context) error {
 	}
 	s.pager = s.newPager()
 	s.createHealthMonitor()
+	s.parts = s.newParts()
 	s.startLocalJobs()
 	return nil
 }
@@ -144,6 +147,7 @@ func (s *activeSite) startLocalJobs() {
 	jobsCtx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	scheduler.SetState(s.jobEnv, s.services)
+	scheduler.SetState(s.jobEnv, s.parts.EmergencyPack)
 	s.scheduler.StartLocalJobs(jobsCtx, &running)
 	running.Go(func() { s.health.ServeRetries(jobsCtx) })
 	running.Go(func() { s.readiness.Exchange(jobsCtx) })
@@ -431,17 +435,23 @@ func (s *activeSite) choices(kind, field string) []site.Choice {
 	return states
 }
 
-// newServices collects the site's parts for the API.
+// newServices collects what every reader of the site's records needs.
 func (s *activeSite) newServices() *site.Services {
 	return &site.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
-		Sync: s.cluster, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles, Backups: s.backups,
-		Files: s.files, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(), MetricCache: s.metricCache,
+		Sync: s.cluster, Imports: s.imports, Files: s.files, MetricCache: s.metricCache, ReadMarks: s.marks,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: extensions(),
 		Refresh: &site.RefreshTimer{}, Caches: &sync.Map{}, WithCompleteIndex: s.feed.WithCompleteIndex, FileSearch: s.feed.Files(),
-		Scheduler: s.scheduler, OtherNodes: func() site.OtherNodes { return s.health }, ReadMarks: s.marks,
 		IsOldCopy: s.program.folder.IsOldCopy(),
+	}
+}
+
+// newParts collects what only a few routes need.
+func (s *activeSite) newParts() *web.Parts {
+	return &web.Parts{
+		Config: s.config, Cluster: s.cluster, Backups: s.backups, Bundles: s.bundles, Audit: s.replica, Scheduler: s.scheduler,
+		OtherNodes: s.health, ReportedBackup: s.health.ReportedBackup, Presence: s.cluster.Presence(), EmergencyPack: s.newPackWriter(),
 	}
 }
 

@@ -96,12 +96,12 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 		return agreed(other, ticket)() && finds(t, other, marker) && other.currentSite().store.Blobs().Has(file)
 	})
 
-	if err := other.Services().Sync.Pause(); err != nil {
+	if err := other.Parts().Cluster.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	own, _ := createBerlinTicket(t, other)
 	assignSites(t, p, other, record.OpRemove, "BER")
-	if err := other.Services().Sync.Resume(); err != nil {
+	if err := other.Parts().Cluster.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waittest.True(t, "the desktop's own ticket to be committed", agreed(p, own)) // handed over before it was left

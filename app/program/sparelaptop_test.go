@@ -22,6 +22,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -45,13 +46,13 @@ func newSpareSite(t *testing.T) *spareSite {
 	if _, err := s.node.CreateSite(t.Context(), site.SiteOptions{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}
-	if s.recoveryKey, err = s.node.Services().Sync.RecoveryKey(t.Context(), false); err != nil {
+	if s.recoveryKey, err = s.node.Parts().Cluster.RecoveryKey(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}
 	s.ana = s.join(s.invite(s.node, s.node, ""), "Ana's laptop")
 	s.ben = s.join(inviteFor(t, s.node, "desktop"), "Ben's laptop")
 	s.setMayAdmit(s.node, s.ana, true)
-	waittest.Equal(t, "how Ana's laptop invites", "authorised_device", s.ana.Services().Sync.InviteMethod)
+	waittest.Equal(t, "how Ana's laptop invites", "authorised_device", s.ana.Parts().Cluster.InviteMethod)
 	waitCommitted(t, s.node)
 	waitCaughtUp(t, s.ana, s.node)
 	waitCaughtUp(t, s.ben, s.node)
@@ -72,8 +73,8 @@ func (s *spareSite) open(folder string, role Role) *Program {
 // invite creates an invite on a device for the person of another.
 func (s *spareSite) invite(on, forUserOf *Program, recoveryKey string) string {
 	s.Helper()
-	request := site.InviteRequest{Role: "desktop", Person: forUserOf.site.actor().Person.String(), RecoveryKey: recoveryKey}
-	return callAPIAndDecode[site.Invite](s.T, on, http.MethodPost, "/sync/invites", request).Text
+	request := operations.InviteRequest{Role: "desktop", Person: forUserOf.site.actor().Person.String(), RecoveryKey: recoveryKey}
+	return callAPIAndDecode[operations.Invite](s.T, on, http.MethodPost, "/sync/invites", request).Text
 }
 
 func (s *spareSite) join(invite, name string) *Program {
@@ -103,13 +104,13 @@ func (s *spareSite) restartNode(running ...*Program) {
 }
 
 // listed returns a device as another one lists it, or the zero value.
-func (s *spareSite) listed(on, device *Program) site.Device {
+func (s *spareSite) listed(on, device *Program) operations.Device {
 	for _, d := range callAPIAndDecode[api.Devices](s.T, on, http.MethodGet, "/sync/devices", nil).Devices {
 		if d.ID == device.folder.Device.ID().String() {
 			return d
 		}
 	}
-	return site.Device{}
+	return operations.Device{}
 }
 
 // expectRefusal checks that a POST request fails with a code and a part of its message.
@@ -180,7 +181,7 @@ func TestSpareLaptopsJoinWithoutANode(t *testing.T) {
 	if devices, err := s.ana.site.replica.ProvisionalDevices(); err != nil || len(devices) != 2 {
 		t.Errorf("the provisional devices are %v: %v", devices, err)
 	}
-	chained := site.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: s.recoveryKey}
+	chained := operations.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: s.recoveryKey}
 	s.expectRefusal(first, "/sync/invites", chained, fault.Forbidden, "is provisional")
 	s.expectRefusal(s.ana, devicePath(first, "may-admit"), api.MayAdmitRequest{Allowed: true}, fault.Invalid, "nor provisional")
 	waitForRecord(t, second, identity.DeviceRecord(second.folder.Device.ID()))
@@ -258,7 +259,7 @@ func TestASpareLaptopIsRevokedDuringTheOutage(t *testing.T) {
 		t.Fatalf("after a technician's revocation the status is %v", status)
 	}
 
-	revocation := site.RevokeDeviceRequest{As: identity.Compromised, Why: "Left on the train"}
+	revocation := operations.RevokeDeviceRequest{As: identity.Compromised, Why: "Left on the train"}
 	callAPIAndDecode[api.Devices](t, s.ana, http.MethodPost, devicePath(spare, "shut-out"), revocation)
 	s.awaitRefusedByAll(spare)
 
@@ -275,7 +276,7 @@ func TestALostLaptopsSpareLaptopsAreRevokedExceptTheOneThatRevokesIt(t *testing.
 	s.awaitExchange(unknown)
 	s.awaitExchange(own)
 	waitCaughtUp(t, own, s.node)
-	request := site.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}
+	request := operations.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}
 	callAPIAndDecode[api.Devices](t, own, http.MethodPost, devicePath(s.ana, "shut-out"), request)
 	waittest.Equal(t, "how the spare laptop is revoked", identity.Compromised, func() string { return s.listed(s.node, unknown).RevokedAs })
 	waitCommitted(t, s.node)
@@ -294,7 +295,7 @@ func TestTheLeaderRecordsARefusedSpareLaptopAsRevoked(t *testing.T) {
 		},
 		"admitting laptop stolen": {
 			func(s *spareSite) {
-				request := site.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}
+				request := operations.RevokeDeviceRequest{As: identity.Compromised, Why: "Stolen"}
 				callAPIAndDecode[api.Devices](s.T, s.node, http.MethodPost, devicePath(s.ana, "shut-out"), request)
 			},
 			identity.Compromised, "admitting laptop is revoked", desk.DeviceCompromised,
@@ -367,18 +368,18 @@ func TestAdmissionWithoutANodeIsRefused(t *testing.T) {
 	nobody := record.ID{15: 1}
 	for _, c := range []struct {
 		on      *Program
-		request site.InviteRequest
+		request operations.InviteRequest
 		code    fault.Code
 		message string
 	}{
-		{s.ben, site.InviteRequest{Role: "desktop", Person: ben.String()}, fault.Forbidden, "not authorised"},
-		{s.ben, site.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: otherKey.Text()}, enrol.RecoveryKeyWrong, ""},
-		{s.ben, site.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: "HK1-typo"}, enrol.NotARecoveryKey, ""},
-		{s.node, site.InviteRequest{Role: "desktop", RecoveryKey: s.recoveryKey}, fault.Invalid, "on a laptop"},
-		{s.ana, site.InviteRequest{Role: "node", Person: ben.String()}, fault.Invalid, "only a desktop"},
-		{s.ana, site.InviteRequest{Role: "desktop"}, fault.Invalid, "existing person"},
-		{s.ana, site.InviteRequest{Role: "desktop", Person: nobody.String()}, fault.Forbidden, "has a role"},
-		{s.ana, site.InviteRequest{Role: "desktop", Person: ben.String(), Site: "BER"}, fault.Forbidden, "own sites"},
+		{s.ben, operations.InviteRequest{Role: "desktop", Person: ben.String()}, fault.Forbidden, "not authorised"},
+		{s.ben, operations.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: otherKey.Text()}, enrol.RecoveryKeyWrong, ""},
+		{s.ben, operations.InviteRequest{Role: "desktop", Person: ben.String(), RecoveryKey: "HK1-typo"}, enrol.NotARecoveryKey, ""},
+		{s.node, operations.InviteRequest{Role: "desktop", RecoveryKey: s.recoveryKey}, fault.Invalid, "on a laptop"},
+		{s.ana, operations.InviteRequest{Role: "node", Person: ben.String()}, fault.Invalid, "only a desktop"},
+		{s.ana, operations.InviteRequest{Role: "desktop"}, fault.Invalid, "existing person"},
+		{s.ana, operations.InviteRequest{Role: "desktop", Person: nobody.String()}, fault.Forbidden, "has a role"},
+		{s.ana, operations.InviteRequest{Role: "desktop", Person: ben.String(), Site: "BER"}, fault.Forbidden, "own sites"},
 	} {
 		s.expectRefusal(c.on, "/sync/invites", c.request, c.code, c.message)
 	}
@@ -513,7 +514,7 @@ func TestAGrantIsRenewedAndExpires(t *testing.T) {
 		}
 		return reopened
 	}
-	if method := reopen(s.ana, enrol.GrantValidity+time.Minute).Services().Sync.InviteMethod(); method != "recovery_key" {
+	if method := reopen(s.ana, enrol.GrantValidity+time.Minute).Parts().Cluster.InviteMethod(); method != "recovery_key" {
 		t.Errorf("with an expired grant the laptop invites by %q", method)
 	}
 	node := reopen(s.node, enrol.GrantValidity/2)

@@ -76,7 +76,7 @@ func TestAReplacedRecoveryKeyIsNotOffered(t *testing.T) {
 	if kept := unwritten(t, p); !kept.IsEmpty() {
 		t.Errorf("nothing was asked to be kept, and %+v is", kept)
 	}
-	sync := p.Services().Sync
+	sync := p.Parts().Cluster
 	first, err := sync.RecoveryKey(t.Context(), true)
 	if kept := unwritten(t, p); err != nil || kept != (drafts.Secrets{RecoveryKey: first}) {
 		t.Errorf("%+v is kept of the key %q: %v", kept, first, err)

@@ -20,7 +20,7 @@ import (
 func TestNothingThatWasTypedStaysBehindAWipe(t *testing.T) {
 	folder := t.TempDir()
 	p := foundSite(t, folder)
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +64,7 @@ func TestAWipeDeletesEveryPartOfTheSiteAndNothingElse(t *testing.T) {
 		}
 	}
 	order := emergencypack.Order{Folder: filepath.Join(folder, "packs")}
-	if err := p.Services().EmergencyPack.Configure(t.Context(), order, false, ""); err != nil {
+	if err := p.Parts().EmergencyPack.Configure(t.Context(), order, false, ""); err != nil {
 		t.Fatal(err)
 	}
 	for _, file := range []string{emergencyPackFile, "packs/" + emergencypack.PDFName, "packs/" + emergencypack.HTMLName} {

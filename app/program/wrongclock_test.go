@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // joinWithManualClock joins a desktop whose clock the test controls to a new site, with one ticket that both know.
@@ -26,7 +26,7 @@ func joinWithManualClock(t *testing.T) (p, q *Program, hands *manualClock, id re
 	if err != nil {
 		t.Fatal(err)
 	}
-	invite, err := p.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+	invite, err := p.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +95,7 @@ func checkSettledTitle(t *testing.T, title string, id record.ID, devices ...*Pro
 // workOfflineAt makes a device work offline with a wrong clock.
 func workOfflineAt(t *testing.T, q *Program, hands *manualClock, off time.Duration, work func()) {
 	t.Helper()
-	sharing := q.Services().Sync
+	sharing := q.Parts().Cluster
 	if err := sharing.Pause(); err != nil {
 		t.Fatal(err)
 	}

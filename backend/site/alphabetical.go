@@ -10,7 +10,7 @@ import (
 
 // CompareNames orders two names or texts in the request's language. It is for display only; see package collation.
 func (se *Services) CompareNames(a, b string) int {
-	return collation.For(se.locale.Tag()).Compare(a, b)
+	return collation.For(se.Locale.Tag()).Compare(a, b)
 }
 
 // CompareNames orders two names or texts in the document's language.

@@ -18,14 +18,14 @@ func (se *Services) AmountOf(state *record.State, field string) money.Amount {
 	return se.Currencies().Amount(state.Integer(field), state.Text(record.FieldCurrency))
 }
 
-func isAmount(kind *record.Kind, name string) bool {
+func IsAmount(kind *record.Kind, name string) bool {
 	field, _ := kind.Field(name)
 	return field.Type == record.TypeMoney
 }
 
 // WithCurrencyColumn appends the column of the currency to columns that have amounts without it.
 func WithCurrencyColumn(kind *record.Kind, columns []TableColumn) []TableColumn {
-	hasAmounts := slices.ContainsFunc(columns, func(c TableColumn) bool { return isAmount(kind, c.Name) })
+	hasAmounts := slices.ContainsFunc(columns, func(c TableColumn) bool { return IsAmount(kind, c.Name) })
 	field := record.CurrencyDefinition()
 	if !hasAmounts || slices.ContainsFunc(columns, func(c TableColumn) bool { return c.Name == field.Name }) {
 		return columns
@@ -68,7 +68,7 @@ func showCurrency(v *Services, kind *record.Kind, state *record.State, field *re
 	switch {
 	case field.Type == record.TypeMoney && (view.Value != nil || len(view.Conflicts) > 0):
 		view.Currency = v.AmountOf(state, field.Name).Currency
-		denominate(view.Conflicts, view.Currency)
+		Denominate(view.Conflicts, view.Currency)
 	case field.Denominates && view.Value == nil && kind.NeedsCurrency(state.Shown):
 		if code := v.Currencies().Original; code != "" && (code != v.Currencies().Base || field.Name != record.FieldCurrency) {
 			view.Value, view.Display = code, code
@@ -76,8 +76,8 @@ func showCurrency(v *Services, kind *record.Kind, state *record.State, field *re
 	}
 }
 
-// denominate names the currency of conflicting amounts.
-func denominate(values []ConcurrentValue, currency string) {
+// Denominate names the currency of conflicting amounts.
+func Denominate(values []ConcurrentValue, currency string) {
 	for i := range values {
 		values[i].Currency = currency
 	}

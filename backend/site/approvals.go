@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/approval"
+	"holdfast/backend/site/parked"
 )
 
 // ApprovalView is the status of a record's current approval round.
@@ -164,9 +165,9 @@ func CompareDeadlines(a, b *time.Time) int {
 // voted again. If the actor may not dismiss them, the votes stay parked and that is not an error.
 func DismissLateVotes(ctx context.Context, v *Services, state *record.State) error {
 	var lateVotes []record.EditID
-	parked, err := AllParked(ctx, v.Store)
-	for _, p := range parked {
-		late := reasonCode(p) == string(desk.RoundClosed) || desk.IsVoteOf(p.Edit, v.Actor.Person) && !isQuarantined(p)
+	edits, err := parked.All(ctx, v.Store)
+	for _, p := range edits {
+		late := parked.ReasonCode(p) == string(desk.RoundClosed) || desk.IsVoteOf(p.Edit, v.Actor.Person) && !parked.IsQuarantined(p)
 		if late && p.Edit.Author == v.Actor.Person && p.Edit.Mutations[0].Record == state.ID {
 			lateVotes = append(lateVotes, p.Edit.ID)
 		}
@@ -309,4 +310,28 @@ func CastVote(ctx context.Context, r *ReadContext, state *record.State, in *Vote
 		return RecordView{}, err
 	}
 	return r.RecordView(state), DismissLateVotes(ctx, r.Services, state)
+}
+
+// EditsSinceDecision returns the field changes that an approval decision on a record did not take into account. If decision is nil, it
+// uses the last applied one. It returns nil for a kind without approval fields.
+func (se *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
+	if !se.Desk.Approvals().HasApprovalFields(kind) {
+		return nil, nil
+	}
+	changes, err := se.Store.History(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	var views []DifferenceView
+	for _, conflict := range se.Desk.Approvals().ChangesSinceDecision(kind, changes, decision) {
+		views = append(
+			views,
+			DifferenceView{
+				Field: conflict.Field.Name, Label: conflict.Field.Label, Day: conflict.Field.Day,
+				Then: se.DisplayUnescaped(kind, conflict.Field, conflict.Then),
+				Now:  se.DisplayUnescaped(kind, conflict.Field, conflict.Now),
+			},
+		)
+	}
+	return views, nil
 }

@@ -72,7 +72,7 @@ func ParseBulkMutations(
 			request.With = maps.Clone(request.With)
 			maps.DeleteFunc(request.With, func(name string, _ any) bool { return !hasField(kind, name) })
 		}
-		mutation, err := v.parseMutation(kind, &request)
+		mutation, err := v.ParseMutation(kind, &request)
 		if err != nil {
 			return nil, err
 		}
@@ -172,7 +172,7 @@ func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 		}
 		field, _ := kind.Field(effect.Field)
 		views = append(views, FieldEffect{
-			Field: field.Name, Label: field.Label, Type: string(field.Type), Display: v.display(kind.Name, field, effect.Value),
+			Field: field.Name, Label: field.Label, Type: string(field.Type), Display: v.Display(kind.Name, field, effect.Value),
 			Filled: effect.Filled, Replaced: effect.Replaced, Kept: effect.Kept,
 		})
 	}
@@ -320,7 +320,7 @@ func UndoBulkEdit(ctx context.Context, r *ReadContext, in *BulkUndoInputBody) (B
 	if err != nil {
 		return BulkEditResult{}, err
 	}
-	isWithdrawn, err := WithdrawParked(ctx, r.Services, edits...)
+	isWithdrawn, err := r.Parked().Withdraw(ctx, edits...)
 	if err != nil {
 		return BulkEditResult{}, err
 	}

@@ -27,14 +27,14 @@ type CannedResponse struct {
 	Effects []i18n.Text       `json:"says" doc:"a description of each edit"`
 }
 
-// denominate applies desk.DenominateAction to the edits. If that fails, they no longer set any amount.
-func (c *CannedResponse) denominate(v *Services, kind *record.Kind, state *record.State) error {
+// Denominate applies desk.DenominateAction to the edits. If that fails, they no longer set any amount.
+func (c *CannedResponse) Denominate(v *Services, kind *record.Kind, state *record.State) error {
 	do, err := desk.DenominateAction(v.Desk, kind, state, &automation.Action{File: c.File, Fields: c.Fields})
 	switch {
 	case err != nil:
-		c.Changes = slices.DeleteFunc(c.Changes, func(change MutationRequest) bool { return isAmount(kind, change.Field) })
+		c.Changes = slices.DeleteFunc(c.Changes, func(change MutationRequest) bool { return IsAmount(kind, change.Field) })
 		for _, change := range c.Changes {
-			maps.DeleteFunc(change.With, func(name string, _ any) bool { return isAmount(kind, name) })
+			maps.DeleteFunc(change.With, func(name string, _ any) bool { return IsAmount(kind, name) })
 		}
 	case len(do.Fields) > len(c.Fields):
 		if c.Fields = do.Fields; c.Changes[0].With != nil {
@@ -62,7 +62,7 @@ func CannedResponseMutations(v *Services, kind *record.Kind, state *record.State
 			),
 		)
 	}
-	if err := replies[at].denominate(v, kind, state); err != nil {
+	if err := replies[at].Denominate(v, kind, state); err != nil {
 		return nil, err
 	}
 	mutations, err := ParseBulkMutations(v, kind, state, replies[at].Changes, false)
@@ -138,7 +138,7 @@ func ListCannedResponses(ctx context.Context, r *ReadContext, state *record.Stat
 		return all, nil
 	}
 	for _, reply := range BuildCannedResponses(r.Services, state.Kind) {
-		omission := reply.denominate(r.Services, kind, state)
+		omission := reply.Denominate(r.Services, kind, state)
 		currency := cmp.Or(reply.Fields[record.FieldCurrency], r.Desk.CurrencyFor(state))
 		reply.Text = automation.ExpandInMarkdown(reply.Text, resolve)
 		reply.Effects = describeMutations(r.Services, kind, reply.Changes, currency, RequestLocale(ctx))

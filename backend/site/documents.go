@@ -61,3 +61,5 @@ func (ref *Ref) TitleOrEmpty() string {
 	}
 	return ref.Title
 }
+
+const MediaPDF = "application/pdf"

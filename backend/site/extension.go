@@ -148,9 +148,9 @@ func NewExtensions(modules []Extension) Extensions {
 	return e
 }
 
-// fieldHas reports whether any module has set an option, such as Computed, for the field with that name.
-func (e *Extensions) fieldHas(name string, option FieldOptions) bool {
-	return e.fields[name]&option != 0
+// FieldHas reports whether any module has set an option, such as Computed, for the field with that name.
+func (se *Services) FieldHas(name string, option FieldOptions) bool {
+	return se.Extensions.fields[name]&option != 0
 }
 
 // IsMentionAnswered reports whether any module counts a person's mention on a record as read.
@@ -196,4 +196,14 @@ type BoardColumn struct {
 
 	Statuses []KindStatus `json:"statuses,omitempty" doc:"for a shared column: the status that it stands for in each kind"`
 	Keys     []string     `json:"keys,omitempty" doc:"for a shared column: the statuses of its records, for filtering the list"`
+}
+
+// Brand gives a letterhead the configured name and address, and what the areas add to it.
+func (se *Services) Brand(letterhead *pdf.Options) {
+	letterhead.Organisation, letterhead.Address = se.Config.Published().Letterhead()
+	for i := range se.Extensions.All {
+		if brand := se.Extensions.All[i].Brand; brand != nil {
+			brand(se, letterhead)
+		}
+	}
 }

@@ -47,12 +47,12 @@ func textsUsingFiles(v *Services, state *record.State) string {
 	return strings.Join(texts, "\n")
 }
 
-// withoutEarlierVersions returns a record without the attachments that are earlier versions. state may be nil.
-func withoutEarlierVersions(v *Services, state *record.State) *record.State {
+// WithoutEarlierVersions returns a record without the attachments that are earlier versions. state may be nil.
+func (se *Services) WithoutEarlierVersions(state *record.State) *record.State {
 	if state == nil {
 		return nil
 	}
-	earlier, files, current := earlierVersions(v, state), state.Fields[attachment.Field], *state
+	earlier, files, current := earlierVersions(se, state), state.Fields[attachment.Field], *state
 	files.Items = slices.DeleteFunc(slices.Clone(files.Items), func(item record.Item) bool { return earlier[item.ID] })
 	current.Fields = maps.Clone(state.Fields)
 	current.Fields[attachment.Field] = files

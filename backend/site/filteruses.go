@@ -27,12 +27,12 @@ func filterUses(r *ReadContext, target *record.State) []desk.Use {
 	return savedQueries(r, func(_ *record.State, names []config.NamedRecord) bool { return slices.ContainsFunc(names, isMeant) })
 }
 
-// outdatedNamedMax limits the titles in the sentence of filterChecks.
+// outdatedNamedMax limits the titles in the sentence of FilterChecks.
 const outdatedNamedMax = 5
 
-// filterChecks returns a failed check while a saved query filters by a record that has been given a successor since the query's last edit,
+// FilterChecks returns a failed check while a saved query filters by a record that has been given a successor since the query's last edit,
 // and not by that successor. Only the query's author and administrators are told.
-func filterChecks(r *ReadContext) []Check {
+func FilterChecks(r *ReadContext) []Check {
 	isAdministrator := r.Desk.IsAdministrator(r.Desk.Views(), r.Actor.Person)
 	isOutdated := func(saved *record.State, names []config.NamedRecord) bool {
 		if !isAdministrator && saved.Created.Author != r.Actor.Person {
@@ -77,7 +77,7 @@ func savedQueries(r *ReadContext, wanted func(saved *record.State, names []confi
 		use := desk.Use{Kind: kind, Field: &kind.Fields[at]}
 		for _, saved := range r.Cache.Find(kind.Name, nil) {
 			names := config.NamedInFilters(r.Kinds, saved.Texts(use.Field.Name), saved.Text(use.Field.Query.Divisor))
-			if !isOthersView(r.Services, saved) && wanted(saved, names) {
+			if !IsOthersView(r.Actor.Person, saved) && wanted(saved, names) {
 				use.Records = append(use.Records, saved.ID)
 			}
 		}
@@ -88,7 +88,7 @@ func savedQueries(r *ReadContext, wanted func(saved *record.State, names []confi
 	return uses
 }
 
-// isOthersView reports whether a record is the personal view of somebody other than the reader.
-func isOthersView(v *Services, state *record.State) bool {
-	return state.Text(savedview.FieldFor) == savedview.ForPerson && state.Created.Author != v.Actor.Person
+// IsOthersView reports whether a record is the personal view of somebody other than the reader.
+func IsOthersView(reader record.ID, state *record.State) bool {
+	return state.Text(savedview.FieldFor) == savedview.ForPerson && state.Created.Author != reader
 }

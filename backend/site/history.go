@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
 
 type RecentActivityInput struct {
@@ -118,4 +119,16 @@ func isShownInHistory(v *Services, kindName string, change *record.Change) bool 
 		return false // the edit went into the draft, which has a row of its own
 	}
 	return change.Action != record.ActionRewrite && !desk.IsCommittedAdvance(change) && !record.IsPlacementField(change.Field)
+}
+
+// KindsHiddenFromActivity returns the kinds that the list of recent activity leaves out: internal kinds, the configuration repository,
+// devices, invites and those that an area hides.
+func KindsHiddenFromActivity(v *Services) []string {
+	kinds := append(v.Kinds.Having(trait.Internal), desk.Repository, identity.Device, identity.Invite)
+	for kind, presenter := range v.Extensions.kinds {
+		if presenter.HiddenFromActivity {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
 }

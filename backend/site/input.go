@@ -9,9 +9,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// parseValue converts a JSON value to the field's type. Null becomes no value, as does the empty string for a type that is written as text.
+// ParseValue converts a JSON value to the field's type. Null becomes no value, as does the empty string for a type that is written as text.
 // It fails with fault.Invalid if the value does not fit, such as a fraction for an integer or money field.
-func (se *Services) parseValue(definition record.Definition, input any) (record.Value, error) {
+func (se *Services) ParseValue(definition record.Definition, input any) (record.Value, error) {
 	refuse := func() (record.Value, error) {
 		return nil, fault.New(
 			fault.Invalid, "api.valueOf",

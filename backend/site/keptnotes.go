@@ -24,7 +24,7 @@ func keptNoteText(stored string) i18n.Text {
 // noteText returns the Markdown of a note for display. That is the stored text, except that a kept note has its label in the request's
 // language, and is escaped if it comes from a field of plain text.
 func noteText(v *Services, state *record.State, note *record.Item, stored string) string {
-	shown := v.locale.Text(keptNoteText(stored))
+	shown := v.Locale.Text(keptNoteText(stored))
 	if isFromPlainField(v, state.Kind, stored) {
 		shown = markdown.Escape(shown)
 	}
@@ -41,16 +41,4 @@ func isFromPlainField(v *Services, kindName, stored string) bool {
 	return found && known && slices.ContainsFunc(kind.Fields, func(field record.Definition) bool {
 		return field.Label == label && field.Type == record.TypeText
 	})
-}
-
-// markKeptTexts marks the texts that a record's notes hold, and reports whether there are any and none is missing. state may be nil.
-func markKeptTexts(state *record.State, texts []TypedText) bool {
-	hasAny, lacksAny := false, false
-	for i, typed := range texts {
-		if state != nil && !typed.Choice && typed.Text != record.Removed {
-			texts[i].Kept = state.NoteHolding(typed.Text) != record.ID{} || state.NoteHolding(markdown.Escape(typed.Text)) != record.ID{}
-			hasAny, lacksAny = hasAny || texts[i].Kept, lacksAny || !texts[i].Kept
-		}
-	}
-	return hasAny && !lacksAny
 }

@@ -68,7 +68,7 @@ func (in *ListInput) filters() map[string][]string {
 // that table.
 func (se *Services) ListPage(ctx context.Context, in *ListInput, kind string, others ...string) (view Page, err error) {
 	table := se.Tables.For(kind)
-	q := query.Request{Filters: in.filters(), Further: se.listedMembers(kind), Offset: in.Offset, Limit: in.Limit, Locale: se.locale}
+	q := query.Request{Filters: in.filters(), Further: se.listedMembers(kind), Offset: in.Offset, Limit: in.Limit, Locale: se.Locale}
 	q.Order, q.Descending = ParseSort(table, in.Sort)
 	q.Conversion = listConversion(se, kind, q.Filters)
 	if in.Cursor != "" {

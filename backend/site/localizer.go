@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/service/metrics"
 )
@@ -122,4 +123,30 @@ func (l Localizer) Percent(percentage *float64) string {
 	}
 	number := l.Number(*percentage, 3)
 	return strings.TrimSuffix(strings.TrimSuffix(number, "0"), "0") + " %"
+}
+
+// FieldValue returns a field's display value in the reader's language and time zone. A time at midnight is shown as a date, and a
+// flag that is not true as "".
+func (l Localizer) FieldValue(definition record.Definition, field *FieldView) string {
+	switch definition.Type {
+	case record.TypeInstant:
+		at, err := time.Parse(time.RFC3339, field.Display)
+		switch local := at.In(l.Location); {
+		case err != nil:
+			return field.Display
+		case definition.Day:
+			return l.StoredDate(at)
+		case local.Hour() == 0 && local.Minute() == 0:
+			return l.Date(at)
+		}
+		return l.DateTime(at)
+	case record.TypeFlag:
+		if field.Value == true {
+			return l.Text(i18n.T("api.yes", "Yes"))
+		}
+		return ""
+	case record.TypeChoice:
+		return l.Term(field.Display)
+	}
+	return field.Display
 }

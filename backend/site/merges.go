@@ -94,7 +94,7 @@ func PreviewMerge(ctx context.Context, r *ReadContext, duplicate *record.State, 
 			case field.Type == record.TypeMoney && len(state.Shown(field.Name)) > 0:
 				return r.AmountOf(state, field.Name).Format(localizer.Locale)
 			}
-			return localizeFieldValue(localizer, field, new(r.fieldView(state.Kind, field, new(state.Fields[field.Name]))))
+			return localizer.FieldValue(field, new(r.fieldView(state.Kind, field, new(state.Fields[field.Name]))))
 		}
 		if !field.Hidden && field.Type != record.TypeEntry {
 			preview.Fields = append(

@@ -40,8 +40,13 @@ func InRequestLanguage(ctx context.Context, services *Services) *Services {
 	if !chosen {
 		return services
 	}
-	translating := *services
-	translating.locale = locale
+	return services.InLocale(locale)
+}
+
+// InLocale returns services that write the titles of placeholders and the labels of kept notes in a language.
+func (se *Services) InLocale(locale i18n.Locale) *Services {
+	translating := *se
+	translating.Locale = locale
 	return &translating
 }
 
@@ -54,7 +59,7 @@ func isWithheld(v *Services, state *record.State) bool {
 // placeholderRow returns the row that stands in for a restricted record.
 func placeholderRow(v *Services, state *record.State) query.Row {
 	return query.Row{
-		ID: state.ID, Kind: state.Kind, Title: v.locale.Text(placeholderTitle), Number: state.Text(record.FieldNumber),
+		ID: state.ID, Kind: state.Kind, Title: v.Locale.Text(placeholderTitle), Number: state.Text(record.FieldNumber),
 		Provisional: v.Provisional(state),
 	}
 }

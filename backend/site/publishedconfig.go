@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/query"
@@ -131,7 +132,7 @@ func (se *Services) stateChoices(kind, field string) ([]Choice, bool) {
 
 // recordTitles returns the titles of the first 200 records of a kind in title order, or nil if they cannot be listed.
 func (se *Services) recordTitles(kind string) []string {
-	page, err := se.Tables.For(kind).List(query.Request{Order: query.OrderTitle, Locale: se.locale, Limit: 200})
+	page, err := se.Tables.For(kind).List(query.Request{Order: query.OrderTitle, Locale: se.Locale, Limit: 200})
 	if err != nil {
 		return nil
 	}
@@ -193,4 +194,12 @@ func (se *Services) choiceIcon(kind, field, key string) string {
 		}
 	}
 	return ""
+}
+
+// AgreementTarget is the resolution time agreed with a supplier or a team.
+type AgreementTarget struct {
+	Level      string    `json:"level" doc:"the service level that it is part of"`
+	Within     i18n.Text `json:"within" doc:"such as 4 hours"`
+	Calendar   string    `json:"calendar" doc:"the calendar whose business hours count"`
+	Priorities []string  `json:"priorities"`
 }

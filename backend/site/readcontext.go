@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/metrics"
 )
@@ -147,4 +148,20 @@ func (r *ReadContext) DatedWithin(kind, date string, p metrics.Period) (states [
 func SiteCache[T any](se *Services) *T {
 	value, _ := se.Caches.LoadOrStore(reflect.TypeFor[T](), new(T))
 	return value.(*T)
+}
+
+// tentativeRecords is the result of TentativeRecords, as a type of its own for Memo.
+type tentativeRecords []*record.State
+
+// TentativeRecords returns the records of all kinds that have tentative edits. It reads them once for each context, and keeps read errors
+// for r.Cache.Err.
+func (r *ReadContext) TentativeRecords() []*record.State {
+	return Memo(r, func() (all tentativeRecords) {
+		for _, id := range r.Tables.Matching(query.FacetMark, query.MarkPending) {
+			if state := r.Cache.Get(id); state != nil && state.Pending > 0 {
+				all = append(all, state)
+			}
+		}
+		return all
+	})
 }

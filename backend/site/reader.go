@@ -12,29 +12,28 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/visibility"
-	"holdfast/backend/site/presence"
 )
 
 // As returns services that act for a person and show only what that person may read: the restricted records of other teams are
 // placeholders, and in no list, search or metric. Use them for one request or message, because they remember team memberships. The
 // leader accepts edits in another person's name only from a node, or from a computer that the person shares.
 func (se *Services) As(person record.ID) *Services {
-	return se.filtered(person, visibility.For(se.all().Store, person), &Scope{})
+	return se.filtered(person, visibility.For(se.Unfiltered().Store, person), &Scope{})
 }
 
 // AsRequester is like As, but also shows the restricted records of which the person is the requester. It is for the portal, whose pages
 // show requesters only the public part of a ticket.
 func (se *Services) AsRequester(person record.ID) *Services {
-	return se.filtered(person, visibility.ForRequester(se.all().Store, person), &Scope{})
+	return se.filtered(person, visibility.ForRequester(se.Unfiltered().Store, person), &Scope{})
 }
 
 // WithoutRestricted returns services that hide every restricted record, for output whose readers are unknown. The actor stays the same.
 func (se *Services) WithoutRestricted() *Services {
-	return se.filtered(se.Actor.Person, visibility.For(se.all().Store, record.ID{}), &Scope{})
+	return se.filtered(se.Actor.Person, visibility.For(se.Unfiltered().Store, record.ID{}), &Scope{})
 }
 
-// all returns the unfiltered services.
-func (se *Services) all() *Services { return cmp.Or(se.unfiltered, se) }
+// Unfiltered returns the services that show every record. Nothing that they return may reach the reader.
+func (se *Services) Unfiltered() *Services { return cmp.Or(se.unfiltered, se) }
 
 // ForRequest returns the services of a request's principal, or of the device's own person if there is none; an Unattended request sees no
 // restricted records. It refuses a principal who is unknown or inactive. The device's own person is always admitted locally, so that they
@@ -57,7 +56,7 @@ func (se *Services) ForRequest(ctx context.Context, op string) (*Services, error
 	if (principal.Channel == Token || principal.Channel == Phone) && (principal.Scope == nil || !principal.Scope.Restricted) {
 		member = record.ID{}
 	}
-	filter := visibility.For(se.all().Store, member)
+	filter := visibility.For(se.Unfiltered().Store, member)
 	if !ReadsNotes(ctx, se.Desk.Has) {
 		filter = filter.WithoutNotes(se.Desk.Kinds())
 	}
@@ -71,12 +70,12 @@ func (se *Services) ForRequest(ctx context.Context, op string) (*Services, error
 
 // filtered returns a copy of the unfiltered services that acts for a person, and shows only what filter and scope.Kinds allow.
 func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope *Scope) *Services {
-	all := se.all()
+	all := se.Unfiltered()
 	if se.hidesNotes { // a handler that changes the reader still answers the same request
 		filter = filter.WithoutNotes(se.Kinds)
 	}
 	own := *all
-	own.unfiltered, own.locale, own.Actor.Person, own.Kinds = all, se.locale, person, all.Desk.Kinds()
+	own.unfiltered, own.Locale, own.Actor.Person, own.Kinds = all, se.Locale, person, all.Desk.Kinds()
 	own.Store, own.scope = readersStore{all.Store, filter}, scope
 	own.Tables = all.Tables.ForReader(filter, scope.Kinds...)
 	own.Search = readersSearch{all.Search, own.Tables.Hides, scope}
@@ -84,7 +83,6 @@ func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope 
 		own.Search = searchWithoutNotes{own.Search, all, filter}
 	}
 	own.MetricCache = all.MetricCache.ForReader(filter)
-	own.Presence = readersPresence{all.Presence}
 	reader := desk.Reader{Filter: filter, Tables: own.Tables}
 	reader.CheckDrafts = func(ctx context.Context, drafts []record.Draft) error {
 		if len(scope.Kinds) > 0 {
@@ -103,8 +101,22 @@ func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope 
 		acceptVisibleWork(ctx, &own, saved, ids)
 		noteIssuedCredentials(ctx, all.Desk, saved, ids)
 	}
-	own.Desk = all.Desk.ForReader(reader)
-	own.Config = readersConfiguration{all.Config, reader}
+	own.Desk, own.reader = all.Desk.ForReader(reader), &reader
+	return &own
+}
+
+// ForSameReader limits another desk on the same store, such as one that previews a draft, to what these services show. d may be nil.
+func (se *Services) ForSameReader(d *desk.Desk) *desk.Desk {
+	if d == nil || se.reader == nil {
+		return d
+	}
+	return d.ForReader(*se.reader)
+}
+
+// WithDesk returns services that edit through a variant of their desk, and know its kinds.
+func (se *Services) WithDesk(d *desk.Desk) *Services {
+	own := *se
+	own.Desk, own.Kinds = d, d.Kinds()
 	return &own
 }
 
@@ -144,32 +156,4 @@ func (s readersSearch) narrow(q *search.Request) bool {
 	}
 	q.Kinds = slices.DeleteFunc(slices.Clone(q.Kinds), func(kind string) bool { return !s.scope.Covers(kind) })
 	return len(q.Kinds) > 0
-}
-
-// readersPresence does not tell who has a hidden record open.
-type readersPresence struct{ all Presence }
-
-// Announce publishes a person's activity on a record and returns who else has it open. For a placeholder it does neither.
-func (p readersPresence) Announce(state *record.State, person record.ID, signal presence.Signal) []Viewer {
-	if state.IsPlaceholder() {
-		return nil
-	}
-	return p.all.Announce(state, person, signal)
-}
-
-// readersConfiguration previews the configuration's draft only on the records that the reader may see.
-type readersConfiguration struct {
-	Configuration
-	reader desk.Reader
-}
-
-// DraftDesks returns the preview desks of Configuration.DraftDesks, limited to the records that the reader may see.
-func (c readersConfiguration) DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error) {
-	if draft, retroactive, err = c.Configuration.DraftDesks(ctx, path, text); err != nil {
-		return nil, nil, err
-	}
-	if retroactive != nil {
-		retroactive = retroactive.ForReader(c.reader)
-	}
-	return draft.ForReader(c.reader), retroactive, nil
 }

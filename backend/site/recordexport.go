@@ -193,7 +193,7 @@ func (se *Services) ExportValue(kind *record.Kind, definition record.Definition,
 			return other.Number
 		}
 	}
-	return se.display(kind.Name, definition, value)
+	return se.Display(kind.Name, definition, value)
 }
 
 // fieldColumns returns the columns of those fields that fit in a table and for which include is true.

@@ -68,7 +68,7 @@ func (se *Services) BuildQuery(
 	if err != nil {
 		return nil, q, nil, err
 	}
-	q.Filters, q.Ranges, q.Locale = map[string][]string{}, map[string][]query.Range{}, se.locale
+	q.Filters, q.Ranges, q.Locale = map[string][]string{}, map[string][]query.Range{}, se.Locale
 	for _, filter := range in.Filter {
 		var err error
 		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {
@@ -103,7 +103,7 @@ const importFilterPrefix = "import:"
 
 // addImportFilter restricts q to the records that an import created or matched. It fails if the import is unknown.
 func addImportFilter(v *Services, q *query.Request, id string) error {
-	imported, err := v.Exchange.ImportedRecords(id)
+	_, imported, err := v.Imports.ImportedRecords(id)
 	if err == nil {
 		q.Only = intersectIDs(imported, q.Only)
 	}
@@ -115,8 +115,8 @@ func addImportFilter(v *Services, q *query.Request, id string) error {
 func AddImportFacet(v *Services, filters []string, total int, counts map[string][]FacetCount) {
 	for _, filter := range filters {
 		if id, isImport := strings.CutPrefix(filter, importFilterPrefix); isImport {
-			if imported, err := v.Exchange.Import(id); err == nil {
-				counts["import"] = []FacetCount{{Key: id, Label: imported.Name, Count: total}}
+			if name, _, err := v.Imports.ImportedRecords(id); err == nil {
+				counts["import"] = []FacetCount{{Key: id, Label: name, Count: total}}
 			}
 		}
 	}
@@ -382,4 +382,21 @@ func enumerate(items []i18n.Text) i18n.Text {
 		)
 	}
 	return i18n.Join(", ", items...)
+}
+
+// importedSiteHint returns the error message for a list filter that names a site whose records were imported into this one. It advises
+// searching for that site's code, which the records' former numbers still contain.
+func importedSiteHint(site string) i18n.Text {
+	return i18n.T(
+		"api.importedSite",
+		"No records belong to the site {{.site}}. Records imported from there now belong to this site and can be found by their former numbers: search for {{.site}}.",
+		"site", site,
+	)
+}
+
+// hasFormerNumber reports whether any record has a former number that contains part.
+func hasFormerNumber(v *Services, part string) bool {
+	return slices.ContainsFunc(v.Tables.Renumbered(), func(item query.Renumbered) bool {
+		return slices.ContainsFunc(item.Former, func(number string) bool { return strings.Contains(number, part) })
+	})
 }

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/site/parked"
 )
 
 // MutationRequest is one operation of an edit. Op determines which of the other fields are used.
@@ -70,12 +71,12 @@ func SetCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 		members, many = []any{input}, true
 	}
 	if !many || len(members) > 0 && definition.Rule != record.RuleSet {
-		value, err := v.parseValue(definition, input)
+		value, err := v.ParseValue(definition, input)
 		creation.Fields[name] = value
-		return cmp.Or(err, checkSiteZone(kind.Name, name, value))
+		return cmp.Or(err, CheckSiteZone(kind.Name, name, value))
 	}
 	for _, member := range members {
-		value, err := v.parseValue(definition, member)
+		value, err := v.ParseValue(definition, member)
 		if err != nil {
 			return err
 		}
@@ -87,11 +88,11 @@ func SetCreationField(v *Services, kind *record.Kind, creation *desk.Creation, n
 // NotFoundError returns the error for a missing record. If a parked edit that is not quarantined changes the record, it assumes that the
 // creation was rejected and returns CodeNeverCreated. Otherwise it returns fault.NotFound.
 func (se *Services) NotFoundError(ctx context.Context, op string, id record.ID) error {
-	parked, err := se.ParkedEdits(ctx, id)
+	actions, err := se.Parked().OpenOn(ctx, id)
 	if err != nil {
 		return err
 	}
-	if len(parked) > 0 {
+	if len(actions) > 0 {
 		return fault.New(
 			CodeNeverCreated, op,
 			i18n.T("api.neverCreated", "The creation of this record was rejected. Your input is kept: review it on the Sync screen."),
@@ -112,7 +113,8 @@ func (se *Services) NotFoundError(ctx context.Context, op string, id record.ID) 
 func EditWith(
 	ctx context.Context, v *Services, state *record.State, intent desk.Intent, requests []MutationRequest,
 ) (*record.State, error) {
-	v, complete := settlingRemoved(v, state)
+	d, complete := v.SettlingRemoved(state)
+	v = v.WithDesk(d)
 	kind, err := v.Desk.KindToEdit("api.change", state)
 	if err != nil {
 		return nil, err
@@ -123,7 +125,7 @@ func EditWith(
 			return nil, err
 		}
 		intent.Mutations = append(intent.Mutations, members...)
-		mutation, err := v.parseMutation(kind, &requests[i])
+		mutation, err := v.ParseMutation(kind, &requests[i])
 		if err != nil {
 			return nil, err
 		}
@@ -140,7 +142,7 @@ func EditWith(
 		return nil, err
 	}
 	if slices.ContainsFunc(intent.Mutations, func(m record.Mutation) bool { return m.Op == record.OpSettle && m.Field == "" }) {
-		return editAndDismiss(ctx, v, intent)
+		return v.Parked().EditAndDismiss(ctx, intent)
 	}
 	return v.Desk.Edit(ctx, v.Actor, intent)
 }
@@ -159,7 +161,7 @@ func extractSetAdditions(v *Services, kind *record.Kind, request *MutationReques
 			members = []any{input}
 		}
 		for _, member := range members {
-			value, err := v.parseValue(definition, member)
+			value, err := v.ParseValue(definition, member)
 			if err != nil {
 				return nil, err
 			}
@@ -170,9 +172,9 @@ func extractSetAdditions(v *Services, kind *record.Kind, request *MutationReques
 	return added, nil
 }
 
-// parseMutation converts one requested operation to a mutation, parsing its values by the kind's field types. It replaces an alias in
+// ParseMutation converts one requested operation to a mutation, parsing its values by the kind's field types. It replaces an alias in
 // request.Field with the field's name. An unknown field or unsuitable value is fault.Invalid.
-func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (record.Mutation, error) {
+func (se *Services) ParseMutation(kind *record.Kind, request *MutationRequest) (record.Mutation, error) {
 	request.Field = kind.ResolveFieldName(request.Field)
 	m := record.Mutation{Op: record.Op(request.Op), Field: request.Field, Delta: request.Delta, From: request.From}
 	if request.Field == record.FieldArchived {
@@ -186,10 +188,10 @@ func (se *Services) parseMutation(kind *record.Kind, request *MutationRequest) (
 	if m.Seen, err = ParseEditIDs(request.Seen); err != nil {
 		return m, err
 	}
-	if m.Value, err = se.parseValue(definition, request.Value); err != nil {
+	if m.Value, err = se.ParseValue(definition, request.Value); err != nil {
 		return m, err
 	}
-	if err := checkSiteZone(kind.Name, m.Field, m.Value); err != nil {
+	if err := CheckSiteZone(kind.Name, m.Field, m.Value); err != nil {
 		return m, err
 	}
 	switch m.Op {
@@ -260,7 +262,7 @@ func (se *Services) ParseFieldValues(kind *record.Kind, with map[string]any) ([]
 		if !ok {
 			continue
 		}
-		value, err := se.parseValue(definition, input)
+		value, err := se.ParseValue(definition, input)
 		if err != nil {
 			return nil, err
 		}
@@ -304,8 +306,8 @@ func BuildHistoryEntry(v *Services, kindName string, change *record.Change) Hist
 		}
 		if ok {
 			view.Label, view.Day, view.Type = definition.Label, definition.Day, string(definition.Type)
-			view.From, view.FromDisplay = jsonValue(definition.Type, change.From), v.displayText(kindName, definition, change.From)
-			view.To, view.ToDisplay = jsonValue(definition.Type, change.To), v.displayText(kindName, definition, change.To)
+			view.From, view.FromDisplay = JSONValue(definition.Type, change.From), v.displayText(kindName, definition, change.From)
+			view.To, view.ToDisplay = JSONValue(definition.Type, change.To), v.displayText(kindName, definition, change.To)
 		}
 	}
 	if change.Field == record.FieldNotes && change.Result == record.Parked {
@@ -359,4 +361,9 @@ func unknownFieldError(op string, kind *record.Kind, name string) error {
 	return fault.New(fault.Invalid, op, i18n.T(
 		"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name,
 	))
+}
+
+// Parked returns the parked actions that the reader may see.
+func (se *Services) Parked() parked.Queue {
+	return parked.Queue{Desk: se.Desk, Store: se.Store, Actor: se.Actor, Lock: SiteCache[parked.Lock](se)}
 }

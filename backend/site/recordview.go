@@ -142,7 +142,7 @@ func (se *Services) needsNewerVersion(kind *record.Kind, state *record.State) bo
 			return true
 		}
 	}
-	return state.Pending > 0 && slices.ContainsFunc(se.Store.PendingOf(state.ID), se.isFromNewerVersion)
+	return state.Pending > 0 && slices.ContainsFunc(se.Store.PendingOf(state.ID), se.IsFromNewerVersion)
 }
 
 // fieldView returns a field's JSON value and display text, with the edit ids that a client sends back as seen. A single-valued field
@@ -150,24 +150,24 @@ func (se *Services) needsNewerVersion(kind *record.Kind, state *record.State) bo
 func (se *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
 	view := FieldView{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
-		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: se.IsReadOnly(kind, definition),
+		Seen: FormatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: se.IsReadOnly(kind, definition),
 		Conflicts: []ConcurrentValue{},
 	}
 	view.Value, view.Display = se.fieldValue(kind, &definition, field)
 	for _, element := range field.Elements {
-		view.Seen = append(view.Seen, formatEditIDs(element.Adds)...)
+		view.Seen = append(view.Seen, FormatEditIDs(element.Adds)...)
 	}
 	if len(field.Values) == 0 || definition.Rule == record.RuleSet || definition.Rule == record.RuleCounter {
 		return view
 	}
 	shown := field.Values[0]
-	shown.Origin = se.resolveOrigin(shown)
+	shown.Origin = se.ResolveOrigin(shown)
 	view.By, view.At = se.Ref(shown.Author), new(shown.Origin.When().Time())
 	if definition.Type == record.TypeText && definition.Target != "" {
 		view.Names = se.refByTitle(definition.Target, shown.Value.AsText())
 	}
 	for _, other := range field.Conflicts() {
-		view.Conflicts = append(view.Conflicts, se.concurrentValue(kind, definition, other))
+		view.Conflicts = append(view.Conflicts, se.ConcurrentValue(kind, definition, other))
 	}
 	return view
 }
@@ -179,8 +179,8 @@ func (se *Services) fieldValue(kind string, definition *record.Definition, field
 		members := make([]any, 0, len(field.Elements))
 		texts := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
-			members = append(members, jsonValue(definition.Type, element.Value))
-			texts = append(texts, se.display(kind, *definition, element.Value))
+			members = append(members, JSONValue(definition.Type, element.Value))
+			texts = append(texts, se.Display(kind, *definition, element.Value))
 		}
 		return members, strings.Join(texts, ", ")
 	case definition.Rule == record.RuleCounter:
@@ -188,7 +188,7 @@ func (se *Services) fieldValue(kind string, definition *record.Definition, field
 	case len(field.Values) == 0:
 		return nil, ""
 	}
-	return jsonValue(definition.Type, field.Values[0].Value), se.display(kind, *definition, field.Values[0].Value)
+	return JSONValue(definition.Type, field.Values[0].Value), se.Display(kind, *definition, field.Values[0].Value)
 }
 
 // refByTitle returns the record of a kind with a title, or nil unless exactly one matches.
@@ -203,13 +203,13 @@ func (se *Services) refByTitle(kind, title string) *Ref {
 	return nil
 }
 
-// concurrentValue returns the JSON form of one of a field's conflicting values, with its author, time and device, and for a text the
+// ConcurrentValue returns the JSON form of one of a field's conflicting values, with its author, time and device, and for a text the
 // version that it started from.
-func (se *Services) concurrentValue(kind string, definition record.Definition, written record.Held) ConcurrentValue {
+func (se *Services) ConcurrentValue(kind string, definition record.Definition, written record.Held) ConcurrentValue {
 	entered := se.entryOf(definition.Name, written)
 	return ConcurrentValue{
 		Base: se.baseText(definition, written),
-		Edit: written.Edit.String(), Value: jsonValue(definition.Type, written.Value), Display: se.display(kind, definition, written.Value),
+		Edit: written.Edit.String(), Value: JSONValue(definition.Type, written.Value), Display: se.Display(kind, definition, written.Value),
 		By: se.Ref(entered.Author), At: entered.When().Time(), FromPhone: entered.Edit.HoldsClientActions(),
 		Device: cmp.Or(se.DeviceName(entered.Edit.Device).Name, entered.Edit.Device.String()),
 	}
@@ -218,7 +218,7 @@ func (se *Services) concurrentValue(kind string, definition record.Definition, w
 // entryOf returns when and where a value was entered. An import dates its values as its source does, and the leader copies late work from a
 // record of an undone import.
 func (se *Services) entryOf(field string, written record.Held) record.Origin {
-	origin := se.resolveOrigin(written)
+	origin := se.ResolveOrigin(written)
 	edit, err := se.Store.Edit(written.Edit)
 	if err != nil || edit == nil {
 		return origin // the log entry is no longer retained
@@ -231,9 +231,9 @@ func (se *Services) entryOf(field string, written record.Held) record.Origin {
 	return origin
 }
 
-// resolveOrigin returns who wrote a field value and when. A value that was stored with only its edit's id, as happens in a conflict
+// ResolveOrigin returns who wrote a field value and when. A value that was stored with only its edit's id, as happens in a conflict
 // between archiving and editing a record, gets its author and time from that edit, if the store still has it.
-func (se *Services) resolveOrigin(written record.Held) record.Origin {
+func (se *Services) ResolveOrigin(written record.Held) record.Origin {
 	if written.At != 0 {
 		return written.Origin
 	}
@@ -271,7 +271,7 @@ func (se *Services) IsReadOnly(kind string, definition record.Definition) bool {
 	if presenter.MachineWritten || se.Kinds.Has(kind, trait.Internal) { // these records hold what a tool or a node observed
 		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
 	}
-	if se.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) ||
+	if se.FieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) ||
 		kind == identity.Device && identity.IsAdmissionEvidence(definition.Name) ||
 		kind == identity.Device && (definition.Name == identity.FieldPeople || definition.Name == identity.FieldSignInCodes) ||
 		kind == identity.Team && definition.Name == identity.FieldHoldsRestricted ||
@@ -295,8 +295,8 @@ func (se *Services) IsReadOnly(kind string, definition record.Definition) bool {
 	return false
 }
 
-// jsonValue converts a field value to its JSON form.
-func jsonValue(kind record.Type, value record.Value) any {
+// JSONValue converts a field value to its JSON form.
+func JSONValue(kind record.Type, value record.Value) any {
 	if len(value) == 0 {
 		return nil
 	}
@@ -310,13 +310,13 @@ func jsonValue(kind record.Type, value record.Value) any {
 	case record.TypeInstant:
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeEntry, record.TypeLink:
-		return jsonEntry(value)
+		return JSONEntry(value)
 	}
 	return value.AsText()
 }
 
-// jsonEntry converts a structured value to a JSON object, inferring the type of each part.
-func jsonEntry(value record.Value) map[string]any {
+// JSONEntry converts a structured value to a JSON object, inferring the type of each part.
+func JSONEntry(value record.Value) map[string]any {
 	group := map[string]any{}
 	for name, part := range value.AsNamed() {
 		switch {
@@ -333,8 +333,8 @@ func jsonEntry(value record.Value) map[string]any {
 	return group
 }
 
-// display returns a value as text, such as the label of a choice or the title of a referenced record.
-func (se *Services) display(kind string, definition record.Definition, value record.Value) string {
+// Display returns a value as text, such as the label of a choice or the title of a referenced record.
+func (se *Services) Display(kind string, definition record.Definition, value record.Value) string {
 	if len(value) == 0 {
 		return ""
 	}
@@ -382,7 +382,7 @@ func (se *Services) displayText(kind string, definition record.Definition, value
 		return se.describeLink(value)
 	}
 	if len(value) == 0 || definition.Type != record.TypeEntry {
-		return i18n.Verbatim(se.display(kind, definition, value))
+		return i18n.Verbatim(se.Display(kind, definition, value))
 	}
 	if text, known := se.Extensions.describeEntry(se, definition.Name, value); known {
 		return text
@@ -399,16 +399,16 @@ func describeEntry(value record.Value) i18n.Text {
 	return i18n.Verbatim(cmp.Or(file.Name, sitemove.SiteIn(value)))
 }
 
-// displayUnescaped is like display, for places that compare values without rendering Markdown.
-func (se *Services) displayUnescaped(kind string, definition record.Definition, value record.Value) string {
+// DisplayUnescaped is like display, for places that compare values without rendering Markdown.
+func (se *Services) DisplayUnescaped(kind string, definition record.Definition, value record.Value) string {
 	if definition.Type == record.TypeMarkdown {
 		return markdown.Unescape(value.AsText())
 	}
-	return se.display(kind, definition, value)
+	return se.Display(kind, definition, value)
 }
 
-// formatEditIDs returns the ids as sorted strings.
-func formatEditIDs(ids []record.EditID) []string {
+// FormatEditIDs returns the ids as sorted strings.
+func FormatEditIDs(ids []record.EditID) []string {
 	texts := make([]string, 0, len(ids))
 	for _, id := range ids {
 		texts = append(texts, id.String())
@@ -429,4 +429,20 @@ func openedBy(state *record.State) record.ID {
 		return state.Shown(trait.FieldCaller).AsRef()
 	}
 	return state.Created.Author
+}
+
+// IsCorrectable reports whether a field holds a single value that people enter.
+func (se *Services) IsCorrectable(kind *record.Kind, field record.Definition) bool {
+	return slices.Contains([]record.Rule{record.RuleRegister, record.RuleUnique, record.RuleText}, field.Rule) &&
+		field.Type != record.TypeEntry && field.Name != record.FieldRestrictedTo && !field.Hidden && !se.IsReadOnly(kind.Name, field)
+}
+
+// IsFromNewerVersion reports whether an edit takes effect only after this program or the nodes are updated.
+func (se *Services) IsFromNewerVersion(edit *record.Edit) bool {
+	return record.NeedsNewerRelease(edit) || !se.Kinds.Understands(edit)
+}
+
+// DescribeValue returns a field's label with a value, as a person reads them.
+func DescribeValue(v *Services, kind string, field record.Definition, value record.Value) i18n.Text {
+	return i18n.Join(": ", i18n.Term(field.Label), v.displayText(kind, field, value))
 }

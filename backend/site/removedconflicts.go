@@ -76,22 +76,21 @@ func withConvertedRivals(v *Services, kind *record.Kind, state *record.State) *r
 	return state
 }
 
-// settlingRemoved returns services that can write a record's removed fields with conflicts, and a function that completes an edit: one that
+// SettlingRemoved returns a desk that can write a record's removed fields with conflicts, and a function that completes an edit: one that
 // replaces a successor's converted rivals also empties the field that stores them.
-func settlingRemoved(v *Services, state *record.State) (*Services, func([]record.Mutation) []record.Mutation) {
+func (se *Services) SettlingRemoved(state *record.State) (*desk.Desk, func([]record.Mutation) []record.Mutation) {
+	d := se.Desk
 	var conflicts []removedConflict
-	if kind, known := v.Kinds.Kind(state.Kind); known {
-		conflicts = removedConflicts(v, kind, state)
+	if kind, known := se.Kinds.Kind(state.Kind); known {
+		conflicts = removedConflicts(se, kind, state)
 		for _, conflict := range conflicts {
-			v = new(*v)
-			v.Desk = desk.WithEarlierField(v.Desk, kind, conflict.field.Name)
-			v.Kinds = v.Desk.Kinds()
+			d = desk.WithEarlierField(d, kind, conflict.field.Name)
 		}
 	}
-	return v, func(mutations []record.Mutation) []record.Mutation {
+	return d, func(mutations []record.Mutation) []record.Mutation {
 		for _, conflict := range conflicts {
 			if conflict.successor != "" && slices.ContainsFunc(mutations, conflict.isSettledBy) {
-				mutations = append(mutations, overwrite(state, &conflict.field, nil))
+				mutations = append(mutations, Overwrite(state, &conflict.field, nil))
 			}
 		}
 		return mutations
@@ -102,4 +101,22 @@ func (c *removedConflict) isSettledBy(m record.Mutation) bool {
 	return m.Field == c.successor && !slices.ContainsFunc(c.rivals, func(rival record.Held) bool {
 		return !slices.Contains(m.Seen, rival.Edit) && !rival.Value.Equal(m.Value)
 	})
+}
+
+// Overwrite returns the mutation that replaces all versions of a single value or a text.
+func Overwrite(state *record.State, field *record.Definition, value record.Value) record.Mutation {
+	m := state.SetMutation(field.Name, value)
+	if field.Rule == record.RuleText {
+		m.Op, m.Base = record.OpText, state.Shown(field.Name)
+	}
+	return m
+}
+
+// ConflictedFields returns a record as its conflicts are shown, and its fields that have one, including removed fields.
+func (se *Services) ConflictedFields(kind *record.Kind, state *record.State) (shown *record.State, fields []record.Definition) {
+	shown = withConvertedRivals(se, kind, state)
+	for _, removed := range removedConflicts(se, kind, shown) {
+		fields = append(fields, removed.field)
+	}
+	return shown, append(fields, kind.ConflictedFields(shown)...)
 }

@@ -150,8 +150,8 @@ func isVacancy(r *ReadContext, state *record.State) bool {
 		slices.ContainsFunc(filesNaming(r, state), func(file UseFile) bool { return file.Vacant })
 }
 
-// vacancyChecks returns a failed check while a retired record needs a successor.
-func vacancyChecks(r *ReadContext) []Check {
+// VacancyChecks returns a failed check while a retired record needs a successor.
+func VacancyChecks(r *ReadContext) []Check {
 	count := len(vacancies(r))
 	if count == 0 {
 		return nil

@@ -13,7 +13,6 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
 )
 
@@ -154,56 +153,6 @@ func runeStart(text string, at int) int {
 		at--
 	}
 	return at
-}
-
-// typedTexts returns the non-empty text values in an edit with their fields, including the texts of replies and notes and the keys of
-// choices. It leaves out workflow states, and hidden and unknown fields.
-func typedTexts(v *Services, edit *record.Edit) []TypedText {
-	texts := []TypedText{}
-	add := func(kind *record.Kind, field string, value record.Value) {
-		text := cmp.Or(value.AsText(), value.AsNamed()["text"].AsText())
-		definition, ok := kind.Field(field)
-		if text == "" || !ok || definition.Hidden || definition.Rule == record.RuleState {
-			return
-		}
-		texts = append(texts, TypedText{
-			Field: field, Label: definition.Label, Text: text, Choice: definition.Type == record.TypeChoice,
-			Markdown: trait.HoldsMarkdown(&definition),
-		})
-	}
-	for i := range edit.Mutations {
-		m := &edit.Mutations[i]
-		if kind := v.mutationKind(edit, m); kind != nil && kind.Name != desk.Repository {
-			add(kind, m.Field, m.Value)
-			for _, pair := range m.With {
-				add(kind, pair.Field, pair.Value)
-			}
-		}
-	}
-	return texts
-}
-
-// mutationKind returns the kind of a mutation's record. If the record is not on this device, it uses the kind that the edit creates, or
-// else the first kind with the mutation's field.
-func (se *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.Kind {
-	name := ""
-	if row, here := se.Tables.Row(m.Record); here {
-		name = row.Kind
-	}
-	for i := range edit.Mutations {
-		if creation := &edit.Mutations[i]; name == "" && creation.Op == record.OpCreate && creation.Record == m.Record {
-			name = creation.Kind
-		}
-	}
-	if kind, known := se.Kinds.Kind(name); known || name != "" {
-		return kind
-	}
-	for i := range se.Kinds {
-		if _, has := se.Kinds[i].Field(m.Field); has {
-			return &se.Kinds[i]
-		}
-	}
-	return nil
 }
 
 // SearchResult holds the best hits.

@@ -17,7 +17,7 @@ func searchFiles(ctx context.Context, v *Services, q search.Request) ([]filesear
 			return nil
 		}
 		state, _ := v.Store.View(id) // the files of an unreadable record cannot be opened either
-		return withoutEarlierVersions(v, state)
+		return v.WithoutEarlierVersions(state)
 	})
 }
 

@@ -3,12 +3,20 @@ package site
 import (
 	"context"
 	"slices"
-	"strconv"
 	"time"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/sync/generation"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 )
+
+// Sync reports the state of synchronisation. Package operations controls it.
+type Sync interface {
+	Status() SyncStatus
+	Members(ctx context.Context) (Members, error)
+	// Address returns the address ("host:port") at which other devices reach this one now, or "" if there is none.
+	Address() string
+}
 
 // SyncStatus reports the state of synchronisation, as text for users and as numbers for scripts.
 type SyncStatus struct {
@@ -114,115 +122,38 @@ type Member struct {
 	Lag     string `json:"lag"`
 }
 
-// InviteRequest describes the device to invite.
-type InviteRequest struct {
-	Role   string `json:"role" enum:"desktop,node"`
-	Site   string `json:"site,omitempty"`
-	Person string `json:"person,omitempty" doc:"the id of the person who will work on the device"`
-	Hours  int    `json:"hours,omitempty" minimum:"1" maximum:"720" doc:"how long it can be used; defaults to 24, and is at most 1 on a laptop"`
-	// RecoveryKey is used once and never stored.
-	RecoveryKey string `json:"recoveryKey,omitempty" doc:"the cluster's recovery key, with which any laptop can invite a desktop for an existing person"`
+// DiskStatus explains why this device is read-only.
+type DiskStatus struct {
+	NeededBytes int64     `json:"neededBytes" doc:"how much space must be freed; 0 if there is room and the device is about to resume"`
+	Sentence    i18n.Text `json:"sentence"`
 }
 
-// Invite lets one device join.
-type Invite struct {
-	ID        string     `json:"id" doc:"used to withdraw the invitation"`
-	Person    *Ref       `json:"person,omitempty" doc:"the invited person"`
-	Text      string     `json:"text,omitempty" doc:"shown only once"`
-	QRPNG     string     `json:"qrPng,omitempty" doc:"the invitation as a base64-encoded PNG image"`
-	Role      string     `json:"role"`
-	Expires   time.Time  `json:"expires"`
-	Addresses []string   `json:"addresses" nullable:"true"`
-	Used      *time.Time `json:"used"`
+// OutageDrill is the cause of an outage that a drill simulates.
+const OutageDrill = "drill"
+
+// Outage is a period in which this device has no working leader, so that its edits stay tentative.
+type Outage struct {
+	Cause    string    `json:"cause" enum:"no_node,no_leader,stalled,paused,drill"`
+	Since    time.Time `json:"since" doc:"the last contact with a node or leader; if stalled, since when edits have waited"`
+	Sentence i18n.Text `json:"sentence"`
 }
 
-// CountDecisions counts the conflicting fields, double work and parked actions that the actor can review. A record with two conflicting
-// fields counts twice.
-func CountDecisions(ctx context.Context, v *Services) (int, error) {
-	conflicts, parked, err := OpenConflicts(ctx, v)
-	if err != nil {
-		return 0, err
-	}
-	doubleWork, err := FindDoubleWork(v)
-	return len(conflicts) + len(doubleWork) + len(parked), err
-}
+// SyncStatus returns the sync layer's status, which it reads once for each context.
+func (r *ReadContext) SyncStatus() SyncStatus { return Memo(r, r.Sync.Status) }
 
-// Backup describes a backup file that was verified by restoring it.
-type Backup struct {
-	File    string    `json:"file"`
-	At      time.Time `json:"at"`
-	Bytes   int64     `json:"bytes"`
-	Files   int       `json:"files" doc:"the number of attachments in the backup"`
-	Waiting int       `json:"waiting" doc:"the number of tentative edits in the backup"`
-	Spaces  int       `json:"spaces"`
+// IsOutage reports whether this device has no working leader.
+func (r *ReadContext) IsOutage() bool { return r.SyncStatus().Outage != nil }
 
-	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
-}
-
-// upToDate is the sync state in which a peer has everything that this device has.
-const upToDate = "up_to_date"
-
-// SyncStatusView returns the sync layer's status, completed with the tentative edit count, each space's position, clock and corruption
-// notices, and the number of conflicts to decide. A full disk hides the outage and, unless the device is revoked, replaces the message.
-func SyncStatusView(ctx context.Context, r *ReadContext) (SyncStatus, error) {
-	status := r.Sync.Status()
-	status.Waiting = r.Store.PendingCount()
-	status.Device.Person, status.Device.Site = r.Ref(r.Actor.Person), r.Actor.Site
-	if known := r.DeviceName(r.Device); known.Name != "" { // a device that was just restored has no record yet
-		status.Device.NamedID = known
+// NamesInReach returns the names of those given devices that are this device or a connected peer. While there is a working leader it
+// returns all names, because laptops then sync through a node, so a missing connection says nothing about them.
+func (r *ReadContext) NamesInReach(devices []*record.State) (names []string) {
+	peers := r.SyncStatus().Peers
+	for _, state := range devices {
+		device := record.DeviceID(state.ID)
+		isConnected := slices.ContainsFunc(peers, func(p Peer) bool { return p.Connected && p.Device == device.String() })
+		if isConnected || device == r.Device || !r.IsOutage() {
+			names = append(names, state.Text(trait.FieldTitle))
+		}
 	}
-	health := r.Store.Health()
-	if !health.ClockSuspicion.IsZero() {
-		status.Clock = ClockStatus{Suspicious: true, Sentence: health.ClockSuspicion}
-	}
-	if status.Disk = DiskStatusOf(health.Disk); status.Disk != nil && !status.Revoked {
-		status.Sentence = status.Disk.Sentence
-	}
-	if status.Disk != nil { // the full disk, not the nodes, stops the sync, and the outage notice would claim that work is saved
-		status.Outage = nil
-	}
-	if health.TablesDamaged {
-		status.Notices = append(status.Notices, CorruptionCheck)
-	}
-	// incomplete data is not restored automatically
-	incomplete := slices.ContainsFunc(status.Notices, func(notice Check) bool { return notice.Name == "incomplete" })
-	if health.Rebuilt != "" && !incomplete {
-		status.Notices = append(
-			status.Notices, Check{Name: "rebuilt", Sentence: RebuiltMessage(health.Rebuilt), About: health.Rebuilt},
-		)
-	}
-	status.Spaces = []SpaceStatus{}
-	for _, f := range r.Store.Frontiers() {
-		status.Spaces = append(status.Spaces, SpaceStatus{
-			Space: string(f.Space), Label: SpaceLabel(f.Space, r.Ref(f.Space.Team()).TitleOrEmpty()),
-			Generation: generation.Name(f.Generation),
-			Commit:     strconv.FormatUint(f.Commit, 10), Digest: f.Digest.String(), Pending: r.Store.PendingIn(f.Space),
-		})
-	}
-	decisions, err := CountDecisions(ctx, r.Services)
-	status.Decisions = decisions
-	state := status.State
-	if status.Files != "" { // the message about the files must not give way to "Everything is synced"
-		state = ""
-	}
-	status.Sentence = appendDecisionCount(state, status.Sentence, decisions)
-	return status, err
-}
-
-// appendDecisionCount adds the number of sync conflicts and parked edits to the sync status message, unless it is zero. It replaces the
-// message of a device that is up to date, which can still have conflicts.
-func appendDecisionCount(state string, message i18n.Text, decisions int) i18n.Text {
-	if decisions == 0 {
-		return message
-	}
-	if state == upToDate {
-		message = i18n.T("api.everythingSynced", "Everything is synced.")
-	}
-	return i18n.Join(
-		" ", message,
-		i18n.N(
-			"api.syncConflicts", decisions, "{{.count}} sync conflict needs a decision.",
-			"{{.count}} sync conflicts need a decision.",
-		),
-	)
+	return names
 }

@@ -110,12 +110,3 @@ func (se *Services) FormField(kind string, definition record.Definition, require
 		Choices: se.Choices(kind, definition.Name), ShownWhen: visibilityConditions(definition),
 	}
 }
-
-// targetLabel returns the label of the state to which one of an edit's transitions leads.
-func targetLabel(v *Services, edit *record.Edit, transition *record.Mutation) string {
-	kind := v.mutationKind(edit, transition)
-	if kind == nil {
-		return transition.Value.AsText()
-	}
-	return v.Label(kind.Name, transition.Field, transition.Value.AsText())
-}

@@ -174,34 +174,6 @@ type Page struct {
 	MissingSites MissingSites `json:"missingSites,omitempty" doc:"the sites whose records are not included"`
 }
 
-// ParkedEdit is a business action that could not be applied. It is named by its first edit, and has all that its author typed.
-type ParkedEdit struct {
-	Edit   string      `json:"edit"`
-	Record Ref         `json:"record"`
-	Action string      `json:"action"`
-	Reason ReasonView  `json:"reason"`
-	By     *Ref        `json:"by"`
-	At     time.Time   `json:"at"`
-	Device string      `json:"device"`
-	Texts  []TypedText `json:"texts"`
-	Kept   bool        `json:"kept" doc:"the typed text was already saved as a note on the record"`
-	Mine   bool        `json:"mine"`
-	// Proposed lets a reviewer see what applying the edit would do.
-	Proposed []ProposedValue `json:"proposed,omitempty" doc:"every field that the edit would change"`
-	// Changed is set for a decision that was parked because the record changed concurrently.
-	Changed []DifferenceView `json:"changed,omitempty" doc:"the field changes that its author had not seen"`
-
-	FromPhone bool `json:"fromPhone,omitempty" doc:"it was entered on a phone, and device is the node that received it"`
-
-	Decision *DecisionConflict `json:"decision,omitempty" doc:"set if it met a decision that somebody else made meanwhile"`
-
-	Edits     []string       `json:"edits,omitempty" doc:"all edits of the action, which are applied or dismissed together"`
-	Files     []ParkedFile   `json:"files,omitempty"`
-	Options   *ParkedOptions `json:"options,omitempty" doc:"what the reader can do; absent once it is settled"`
-	Settled   *Settlement    `json:"settled,omitempty"`
-	Escalated bool           `json:"escalated,omitempty" doc:"it has been open for a day, and has passed to the reader"`
-}
-
 // DifferenceView is a field that changed after a decision, with display values.
 type DifferenceView struct {
 	Field string `json:"field"`
@@ -209,21 +181,4 @@ type DifferenceView struct {
 	Then  string `json:"then" doc:"the value at the time of the decision; empty for an entry added later"`
 	Now   string `json:"now"`
 	Day   bool   `json:"day,omitempty" doc:"the values are dates without a time"`
-}
-
-// ReasonView says why something was not applied.
-type ReasonView struct {
-	Code     string    `json:"code"`
-	Sentence i18n.Text `json:"sentence"`
-}
-
-// TypedText is a text that a person typed, with the field it was for.
-type TypedText struct {
-	Field string `json:"field"`
-	Label string `json:"label"`
-	Text  string `json:"text"`
-
-	Choice   bool `json:"choice,omitempty" doc:"the text is the key of a choice"`
-	Kept     bool `json:"kept,omitempty" doc:"a note of the record already has the text"`
-	Markdown bool `json:"markdown,omitempty" doc:"the text is Markdown"`
 }

@@ -79,8 +79,8 @@ func (se *Services) DateValueFrom(at time.Time) record.Value {
 	return record.Instant(clock.At(sla.StoredFrom(at, se.Zone())))
 }
 
-// checkSiteZone refuses a site's time zone that no device could load.
-func checkSiteZone(kind, field string, value record.Value) error {
+// CheckSiteZone refuses a site's time zone that no device could load.
+func CheckSiteZone(kind, field string, value record.Value) error {
 	if kind != identity.Site || field != identity.FieldZone || len(value) == 0 {
 		return nil
 	}
@@ -105,4 +105,10 @@ func midnightIn(zone *time.Location) func(sla.Date) time.Time {
 // StoredDate formats the day that the stored value of a date-only field stands for, in the reader's language.
 func (l Localizer) StoredDate(stored time.Time) string {
 	return l.Date(sla.DateFromStored(stored, l.Location).Midnight(l.Location))
+}
+
+// TimeSpan is an interval, such as a calendar's opening hours.
+type TimeSpan struct {
+	From time.Time `json:"from"`
+	To   time.Time `json:"to"`
 }

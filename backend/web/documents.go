@@ -15,26 +15,37 @@ type localizedInput interface {
 	Localizer(*site.Services) (site.Localizer, error)
 }
 
-// WithDownload adapts a function that takes a ReadContext to a download handler. An error from the record cache fails the request.
-func WithDownload[I any](
-	s *Server, write func(context.Context, *site.ReadContext, I) (*huma.StreamResponse, error),
+// WithDownload adapts a function that takes what s gives, usually a ReadContext, to a download handler. An error from the record cache
+// fails the request.
+func WithDownload[P, I any](
+	s Source[P], write func(context.Context, P, I) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
-		v, err := s.Services(ctx, "api.laidOut")
+		r, part, err := s.open(ctx, "api.laidOut")
 		if err != nil {
 			return nil, err
 		}
-		r := v.NewReadContext()
-		file, err := write(ctx, r, in)
+		file, err := write(ctx, part, in)
 		return file, cmp.Or(r.Cache.Err(), err)
 	}
 }
 
 // WithDocument is like [WithDownload], and also supplies a Localizer.
-func WithDocument[I localizedInput](
-	s *Server, write func(context.Context, *site.ReadContext, I, site.Localizer) (*huma.StreamResponse, error),
+func WithDocument[P any, I localizedInput](
+	s Source[P], write func(context.Context, P, I, site.Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
-	return WithDownload(s, Localized(write))
+	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
+		r, part, err := s.open(ctx, "api.laidOut")
+		if err != nil {
+			return nil, err
+		}
+		localizer, err := in.Localizer(r.Services)
+		if err != nil {
+			return nil, err
+		}
+		file, err := write(ctx, part, in, localizer)
+		return file, cmp.Or(r.Cache.Err(), err)
+	}
 }
 
 // DownloadBytes returns a response that sends content as a file with the given name.

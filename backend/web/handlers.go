@@ -48,33 +48,33 @@ func Respond[T any](value T, err error) (*Body[T], error) {
 	return &Body[T]{value}, nil
 }
 
-// WithReadContext adapts a function that takes a ReadContext to a JSON handler. An error from the record cache fails the request.
-func WithReadContext[I, O any](
-	s *Server, handle func(context.Context, *site.ReadContext, *I) (O, error),
+// WithReadContext adapts a function that takes what s gives, usually a ReadContext, to a JSON handler. An error from the record cache
+// fails the request.
+func WithReadContext[P, I, O any](
+	s Source[P], handle func(context.Context, P, *I) (O, error),
 ) func(context.Context, *I) (*Body[O], error) {
 	return func(ctx context.Context, in *I) (*Body[O], error) {
-		v, err := s.Services(ctx, "api.read")
+		r, part, err := s.open(ctx, "api.read")
 		if err != nil {
 			return nil, err
 		}
-		r := v.NewReadContext()
-		out, err := handle(ctx, r, in)
+		out, err := handle(ctx, part, in)
 		return Respond(out, cmp.Or(r.Cache.Err(), err))
 	}
 }
 
 // WithoutInput is like [WithReadContext] for an operation without parameters.
-func WithoutInput[O any](
-	s *Server, run func(context.Context, *site.ReadContext) (O, error),
+func WithoutInput[P, O any](
+	s Source[P], run func(context.Context, P) (O, error),
 ) func(context.Context, *None) (*Body[O], error) {
-	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, _ *None) (O, error) { return run(ctx, r) })
+	return WithReadContext(s, func(ctx context.Context, part P, _ *None) (O, error) { return run(ctx, part) })
 }
 
 // WithID is like [WithReadContext] for an operation whose only parameter is a record's id.
-func WithID[O any](
-	s *Server, run func(context.Context, *site.ReadContext, string) (O, error),
+func WithID[P, O any](
+	s Source[P], run func(context.Context, P, string) (O, error),
 ) func(context.Context, *ByID) (*Body[O], error) {
-	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *ByID) (O, error) { return run(ctx, r, in.ID) })
+	return WithReadContext(s, func(ctx context.Context, part P, in *ByID) (O, error) { return run(ctx, part, in.ID) })
 }
 
 // RecordInput is an operation input that embeds ByID.
@@ -106,10 +106,10 @@ func OfRecord[O any](
 }
 
 // WithBody is like [WithReadContext] for an operation whose only input is its JSON body.
-func WithBody[B, O any](
-	s *Server, run func(context.Context, *site.ReadContext, *B) (O, error),
+func WithBody[P, B, O any](
+	s Source[P], run func(context.Context, P, *B) (O, error),
 ) func(context.Context, *Body[B]) (*Body[O], error) {
-	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *Body[B]) (O, error) { return run(ctx, r, &in.Body) })
+	return WithReadContext(s, func(ctx context.Context, part P, in *Body[B]) (O, error) { return run(ctx, part, &in.Body) })
 }
 
 // RecordBody is the input of an operation that takes a record's id and a JSON body.
@@ -119,11 +119,11 @@ type RecordBody[B any] struct {
 }
 
 // WithIDAndBody is like [WithID] for an operation that also has a JSON body.
-func WithIDAndBody[B, O any](
-	s *Server, run func(context.Context, *site.ReadContext, string, *B) (O, error),
+func WithIDAndBody[P, B, O any](
+	s Source[P], run func(context.Context, P, string, *B) (O, error),
 ) func(context.Context, *RecordBody[B]) (*Body[O], error) {
-	return WithReadContext(s, func(ctx context.Context, r *site.ReadContext, in *RecordBody[B]) (O, error) {
-		return run(ctx, r, in.ID, &in.Body)
+	return WithReadContext(s, func(ctx context.Context, part P, in *RecordBody[B]) (O, error) {
+		return run(ctx, part, in.ID, &in.Body)
 	})
 }
 

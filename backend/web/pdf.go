@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // PDFInput is the input of an operation that returns a record as a PDF.
@@ -54,7 +55,7 @@ func (s *Server) BeginPDF(
 		return nil, nil, localizer, nil, err
 	}
 	view := v.RecordView(state)
-	letterhead, err := v.Letterhead(strings.TrimSpace(v.NumberOf(state)+" "+view.Title), state.Space.Site(), localizer)
+	letterhead, err := print.For(v).Letterhead(strings.TrimSpace(v.NumberOf(state)+" "+view.Title), state.Space.Site(), localizer)
 	if err != nil {
 		return nil, nil, localizer, nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // ServeAs returns a handler that passes every request to operations in the name of principal.
@@ -97,7 +98,7 @@ func (s *Server) admit(r *http.Request, rule routeRule) error {
 	scope := principal.TokenScope()
 	switch {
 	case principal.Channel == site.Phone && rule.class != PhoneOnly:
-		return site.ErrNotOnPhone()
+		return phone.ErrNotOnPhone()
 	case principal.Channel != site.Phone && rule.class == PhoneOnly:
 		return fault.New(fault.NotFound, op, i18n.T("api.phoneOnly", "This operation is available only to a paired phone."))
 	case principal.Channel == site.Local && rule.export == "":

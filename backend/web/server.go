@@ -39,6 +39,8 @@ type Host interface {
 	// Services returns the unfiltered services of this device's site, or nil before the first run is complete. Handlers use
 	// Server.Services instead.
 	Services() *site.Services
+	// Parts returns the other parts of the site, or nil whenever Services does.
+	Parts() *Parts
 	// Wiped returns a message if an administrator had this device's data erased, and the empty text otherwise.
 	Wiped() i18n.Text
 	// Locked returns the reason why the encrypted data folder must be unlocked, or "" if it is open.
@@ -62,22 +64,24 @@ func NewServer(host Host, log *slog.Logger) *Server { return &Server{host: host,
 // no site yet, was wiped or has a locked data folder, or if the principal is inactive. op only names the calling operation in that error.
 func (s *Server) Services(ctx context.Context, op string) (*site.Services, error) {
 	services := s.host.Services()
-	if wiped := s.host.Wiped(); services == nil && !wiped.IsZero() {
-		return nil, fault.New(
+	if services == nil {
+		return nil, s.NoSiteError(op)
+	}
+	return site.InRequestLanguage(ctx, services).ForRequest(ctx, op)
+}
+
+// NoSiteError says why no site is open: the device was wiped, its data folder is locked, or it has no site yet.
+func (s *Server) NoSiteError(op string) error {
+	if wiped := s.host.Wiped(); !wiped.IsZero() {
+		return fault.New(
 			CodeNotSetUp, op,
 			i18n.Join(" ", wiped, i18n.T("api.joinAgain", "Join a site with a new invitation to work on this device again.")),
 		)
 	}
-	if locked := s.host.Locked(); services == nil && locked != "" {
-		return nil, fault.New(
-			locked, op, i18n.T("api.locked", "The data folder is locked. Unlock it in the Holdfast window, then try again."),
-		)
+	if locked := s.host.Locked(); locked != "" {
+		return fault.New(locked, op, i18n.T("api.locked", "The data folder is locked. Unlock it in the Holdfast window, then try again."))
 	}
-	if services == nil {
-		return nil, fault.New(
-			CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."),
-		)
-	}
-	services = site.InRequestLanguage(ctx, services)
-	return services.ForRequest(ctx, op)
+	return fault.New(
+		CodeNotSetUp, op, i18n.T("api.noSite", "This device has no site yet. Create a site, or join one with an invitation."),
+	)
 }

@@ -5,16 +5,16 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestATableWithoutStatusesGetsTheChosenOneForThatFileOnly(t *testing.T) {
 	p := apptest.New(t)
-	answering := func(status string) site.ImportCorrections {
-		return site.ImportCorrections{Answers: map[string]string{"status": status}}
+	answering := func(status string) imports.ImportCorrections {
+		return imports.ImportCorrections{Answers: map[string]string{"status": status}}
 	}
 	p.ImportTable(t, "asset", "Name,Serial number\nDB1,X1\n", answering("in_use"))
-	p.ImportTable(t, "asset", "Name,Serial number\nDB2,X2\n", site.ImportCorrections{})
+	p.ImportTable(t, "asset", "Name,Serial number\nDB2,X2\n", imports.ImportCorrections{})
 	p.ImportTable(t, "asset", "Name,Serial number\nDB1,X1\n", answering("retired"))
 	p.ImportTable(t, "incident", "Subject,Closed at\nJam,\nHum,2020-03-15\n", answering("in_progress"))
 	p.Settle(t)
@@ -32,9 +32,9 @@ func TestTheStatusIsAskedForUnlessAColumnHasIt(t *testing.T) {
 		"Asset tag,Serial number,Ambiente\nA1,X1,PROD\n": "in_use",
 		"Asset tag,Serial number,Status\nA1,X1,Retired":  "",
 	} {
-		questions := p.ReplanImport(t, p.PlanImport(t, table).ID, site.ImportCorrections{Propose: true}).Table.Questions
+		questions := p.ReplanImport(t, p.PlanImport(t, table).ID, imports.ImportCorrections{Propose: true}).Table.Questions
 		got := ""
-		if at := slices.IndexFunc(questions, func(q site.ImportQuestion) bool { return q.About == "status" }); at >= 0 {
+		if at := slices.IndexFunc(questions, func(q imports.ImportQuestion) bool { return q.About == "status" }); at >= 0 {
 			got = questions[at].Answer
 		}
 		if got != want {

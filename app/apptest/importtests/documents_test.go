@@ -34,9 +34,9 @@ func wikiFiles(t *testing.T, number string) map[string]string {
 }
 
 // expectPages runs a planned import. Both its preview and its result must have the wanted titles and outcomes.
-func expectPages(t *testing.T, p *apptest.App, planned site.Import, want string) string {
+func expectPages(t *testing.T, p *apptest.App, planned imports.Import, want string) string {
 	t.Helper()
-	for _, stage := range []site.Import{planned, p.RunImport(t, planned.ID)} {
+	for _, stage := range []imports.Import{planned, p.RunImport(t, planned.ID)} {
 		var got []string
 		for _, page := range stage.Documents.Pages {
 			got = append(got, page.Title+" "+page.Outcome)
@@ -124,7 +124,7 @@ func TestANamesakeIsReplacedOnlyOnRequest(t *testing.T) {
 	expectPages(t, p, p.PlanDocuments(t, "", map[string]string{"notes.md": tokenPage}), "Token create")
 	other := map[string]string{"notes.md": "# Plotter\n\nChange the roll."}
 	expectUndo(t, p, expectPages(t, p, p.PlanDocuments(t, "", other), "Plotter create"), "map[article:1] 0 []")
-	token, replace := activeTitled(t, p, "Token"), site.ImportCorrections{Answers: map[string]string{"namesakes": "replace"}}
+	token, replace := activeTitled(t, p, "Token"), imports.ImportCorrections{Answers: map[string]string{"namesakes": "replace"}}
 	expectPages(t, p, p.ReplanImport(t, p.PlanDocuments(t, "", other).ID, replace), "Plotter update")
 	expectContains(t, p.Record(t, token.ID.String()).Text("body"), "Change the roll.")
 }
@@ -173,7 +173,7 @@ func TestARestrictedPageIsImportedOnlyOnRequest(t *testing.T) {
 	p, files := apptest.New(t), wikiFiles(t, "443")
 	files["token.md"] = "---\nrestricted: true\n---\n" + tokenPage
 	expectPages(t, p, p.PlanDocuments(t, "", files), "Token skip, Tunnel create")
-	include := site.ImportCorrections{Answers: map[string]string{"restricted": "import"}}
+	include := imports.ImportCorrections{Answers: map[string]string{"restricted": "import"}}
 	expectPages(t, p, p.ReplanImport(t, p.PlanDocuments(t, "", files).ID, include), "Token create, Tunnel update")
 	expectContains(t, activeTitled(t, p, "Tunnel").Text("body"), activeTitled(t, p, "Token").ID.String())
 	expectContains(t, p.Body(t, "/imports/"+p.PlanDocuments(t, "", files).ID), "imported earlier")
@@ -214,13 +214,13 @@ func TestDocumentsNeedThePermissionToWriteThemByHand(t *testing.T) {
 	rita := p.As(p.Create(t, "person", apptest.Fields{"title": "Rita", "active": true, "roles": []string{"requester"}}))
 	p.Settle(t)
 	for kind, want := range map[string]string{"article": `"outcome":"fail"`, "runbook": "do not allow you to change runbooks"} {
-		request := site.ImportRequest{As: site.ImportAuto, Kind: kind, Name: "token.md", Size: int64(len(tokenPage))}
-		path := "/imports/" + apptest.Call[site.Import](t, rita, http.MethodPost, "/imports", request).ID
-		apptest.Call[site.Import](t, rita, http.MethodPut, path+"/chunks/0", apptest.Fields{"data": []byte(tokenPage)})
-		apptest.Call[site.Import](t, rita, http.MethodPost, path+"/dry-run", apptest.Fields{})
+		request := imports.ImportRequest{As: imports.ImportAuto, Kind: kind, Name: "token.md", Size: int64(len(tokenPage))}
+		path := "/imports/" + apptest.Call[imports.Import](t, rita, http.MethodPost, "/imports", request).ID
+		apptest.Call[imports.Import](t, rita, http.MethodPut, path+"/chunks/0", apptest.Fields{"data": []byte(tokenPage)})
+		apptest.Call[imports.Import](t, rita, http.MethodPost, path+"/dry-run", apptest.Fields{})
 		rita.WaitForText(t, path, want)
 	}
-	p.AssertRefused(t, "/imports", site.ImportRequest{As: site.ImportAuto, Name: "wiki.zip", Size: 1 << 30}, "in parts")
+	p.AssertRefused(t, "/imports", imports.ImportRequest{As: imports.ImportAuto, Name: "wiki.zip", Size: 1 << 30}, "in parts")
 }
 
 func TestOfflineWorkOnARunbooksFilesReachesTheirReplacement(t *testing.T) {

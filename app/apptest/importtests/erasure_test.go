@@ -8,14 +8,14 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestTheResultOfAnImportDoesNotShowWhatWasErasedSince(t *testing.T) {
 	p := apptest.New(t)
 	done := importSettled(t, p, "incident", ticketsToUndo)
 	shows := func() bool {
-		job := apptest.Call[site.Import](t, p, http.MethodGet, "/imports/"+done.ID, nil)
+		job := apptest.Call[imports.Import](t, p, http.MethodGet, "/imports/"+done.ID, nil)
 		raw, err := json.Marshal(job)
 		if err != nil || job.Result.Create["incident"] != 3 {
 			t.Fatalf("the result is %+v: %v", job.Result, err)

@@ -20,7 +20,7 @@ import (
 // A full export carries every kind into another site, including links, custom fields and saved views.
 func TestFullExportKeepsLinksCustomFieldsAndViews(t *testing.T) {
 	from := apptest.New(t, apptest.WithSample())
-	if _, err := from.Services().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, ""); err != nil {
+	if _, err := from.Parts().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, ""); err != nil {
 		t.Fatal(err)
 	}
 	from.Publish(t)
@@ -30,7 +30,7 @@ func TestFullExportKeepsLinksCustomFieldsAndViews(t *testing.T) {
 	view := apptest.Post[site.RecordView](t, from, "/records/view", apptest.CreateBody("title", "Labs", "for", "site", "kinds", "problem"))
 	from.WaitCommitted(t)
 	var export bytes.Buffer
-	if err := from.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := from.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 
@@ -128,7 +128,7 @@ func TestFullExportKeepsAttachmentsAndMatchesPeople(t *testing.T) {
 		}
 	}
 	var export bytes.Buffer
-	if err := from.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := from.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 

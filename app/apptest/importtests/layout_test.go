@@ -9,15 +9,17 @@ import (
 	"testing/fstest"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestTheLayoutShowsTheQuestionsOfACorrectionAndChangesNothing(t *testing.T) {
 	p := apptest.New(t)
 	path := "/imports/" + p.PlanImport(t, "Title,Status,Xq\nJam,New,3/4/2026\n").ID
 	before := p.Body(t, path)
-	table := apptest.Post[site.ImportTable](t, p, path+"/layout", site.ImportCorrections{Columns: map[string]string{"Xq": "created_at"}})
-	if !slices.ContainsFunc(table.Questions, func(q site.ImportQuestion) bool { return q.About == "dates" }) {
+	table := apptest.Post[imports.ImportTable](
+		t, p, path+"/layout", imports.ImportCorrections{Columns: map[string]string{"Xq": "created_at"}},
+	)
+	if !slices.ContainsFunc(table.Questions, func(q imports.ImportQuestion) bool { return q.About == "dates" }) {
 		t.Errorf("the questions are %v", table.Questions)
 	}
 	if after := p.Body(t, path); after != before {
@@ -30,8 +32,8 @@ func TestTheOutcomeOfACorrectionIsShownAndChangesNothing(t *testing.T) {
 	path := "/imports/" + p.PlanImport(t, "Title,Status\nJam,New\nToner,Xqz\n").ID
 	before := p.Body(t, path)
 	for status, want := range map[string]int{"Other": 1, "Xqz": 2} {
-		corrections := site.ImportCorrections{Words: map[string]map[string]string{"status": {status: "new"}}}
-		plan := apptest.Post[site.ImportPlan](t, p, path+"/outcome", corrections)
+		corrections := imports.ImportCorrections{Words: map[string]map[string]string{"status": {status: "new"}}}
+		plan := apptest.Post[imports.ImportPlan](t, p, path+"/outcome", corrections)
 		if plan.Create["incident"] != want || plan.Failed != 2-want || len(plan.Preview) == 0 {
 			t.Errorf("with %s mapped, the plan is %+v", status, plan)
 		}
@@ -44,8 +46,8 @@ func TestTheOutcomeOfACorrectionIsShownAndChangesNothing(t *testing.T) {
 func TestAPageGetsTheTitleThatWasTypedInThePreview(t *testing.T) {
 	p := apptest.New(t)
 	id := p.PlanDocuments(t, "article", map[string]string{"vpn.md": "# Acme wiki\n\nRestart the client.\n"}).ID
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"title:vpn.md": " VPN\tguide "}})
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"namesakes": "keep"}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"title:vpn.md": " VPN\tguide "}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"namesakes": "keep"}})
 	p.RunImport(t, id)
 	list := p.Body(t, "/records?kind=article")
 	apptest.AssertContains(t, list, `"title":"VPN guide"`)
@@ -56,7 +58,7 @@ func TestTwoPagesWithOneTitleGetAWarningUntilOneIsRenamed(t *testing.T) {
 	p := apptest.New(t)
 	id := p.PlanDocuments(t, "article", map[string]string{"a.md": "# VPN\n\nConnect.\n", "b.md": "# VPN\n\nLeave.\n"}).ID
 	apptest.AssertContains(t, p.Body(t, "/imports/"+id), "same title")
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"title:a.md": "Tunnel"}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"title:a.md": "Tunnel"}})
 	apptest.AssertOmits(t, p.Body(t, "/imports/"+id), "same title")
 }
 
@@ -64,7 +66,9 @@ func TestARememberedMappingFillsOnlyANewCustomField(t *testing.T) {
 	p := apptest.New(t)
 	const fields = "kinds: [incident]\nfields:\n  - {key: rack, label: Rack, type: text}\n"
 	p.PublishFile(t, "fields/place.yaml", fields)
-	p.ImportTable(t, "incident", "Number,Title,Rack,Shelf\nT1,Jam,R4,S2\n", site.ImportCorrections{Columns: map[string]string{"Rack": ""}})
+	p.ImportTable(
+		t, "incident", "Number,Title,Rack,Shelf\nT1,Jam,R4,S2\n", imports.ImportCorrections{Columns: map[string]string{"Rack": ""}},
+	)
 	p.PublishFile(t, "fields/place.yaml", fields+"  - {key: shelf, label: Shelf, type: text}\n")
 	importSettled(t, p, "incident", "Number,Title,Rack,Shelf\nT2,Hum,R5,S3\n")
 	if state := activeTitled(t, p, "Hum"); state.Text("own_shelf") != "S3" || state.Text("own_rack") != "" {
@@ -101,7 +105,7 @@ func TestATableIsTakenOutOfItsZIPFile(t *testing.T) {
 func TestAnAdministratorsContractsAreProposedAsActive(t *testing.T) {
 	p := apptest.New(t)
 	const table = "Contract name,Supplier,Start date,End date\nLine,Netline,2020-01-01,2060-01-01\n"
-	p.ImportTable(t, "contract", table, site.ImportCorrections{Propose: true})
+	p.ImportTable(t, "contract", table, imports.ImportCorrections{Propose: true})
 	if state := activeTitled(t, p, "Line"); state.Text("status") != "active" {
 		t.Errorf("the contract is %+v", state)
 	}

@@ -10,7 +10,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // peopleOf returns the person in a field of each record with one of the titles.
@@ -57,13 +57,13 @@ func TestIdentifiersKeepNamesakesApart(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, field := apptest.New(t), map[string]string{"asset": "user", "incident": "caller"}[c.kind]
-			p.ImportTable(t, c.kind, c.table, site.ImportCorrections{})
+			p.ImportTable(t, c.kind, c.table, imports.ImportCorrections{})
 			if got := patternOf(peopleOf(t, p, c.kind, field, "p1", "p2", "p3")); got != c.want {
 				t.Errorf("the people are %s, want %s", got, c.want)
 			}
 			lines := strings.Split(c.table, "\n")
 			slices.Reverse(lines[1:])
-			again := p.ImportTable(t, c.kind, strings.Join(lines, "\n"), site.ImportCorrections{}).Plan
+			again := p.ImportTable(t, c.kind, strings.Join(lines, "\n"), imports.ImportCorrections{}).Plan
 			if len(again.Create)+again.Change+again.Failed > 0 {
 				t.Errorf("the same rows in another order give %+v", again)
 			}
@@ -74,13 +74,13 @@ func TestIdentifiersKeepNamesakesApart(t *testing.T) {
 func TestEmployeeNumbersFindPeopleAcrossLists(t *testing.T) {
 	p := apptest.New(t)
 	staff := p.ImportTable(t, "person", "ID,Name,Department\n41,Bo Holt,Sales\n42,Bo Holt,Legal\n43,Al Roy,Sales\n44,Ida M. Berg,Legal\n",
-		site.ImportCorrections{Answers: map[string]string{"columns": "suggested"}})
+		imports.ImportCorrections{Answers: map[string]string{"columns": "suggested"}})
 	if staff.Plan.Create["person"] != 4 {
 		t.Fatalf("the staff list gives %+v", staff.Plan)
 	}
 	p.Settle(t)
 	const assets = "Name,User,Emp ID\np1,Bo Holt,42\np2,Bo Holt,41\np3,Al Roy,57\np4,Ida Berg,44\n"
-	plan := p.ImportTable(t, "asset", assets, site.ImportCorrections{}).Plan
+	plan := p.ImportTable(t, "asset", assets, imports.ImportCorrections{}).Plan
 	if !maps.Equal(plan.Create, map[string]int{"asset": 4, "person": 1}) || len(plan.Warnings) != 1 ||
 		plan.Warnings[0].Cause != exchange.WarnNamesake || plan.Warnings[0].Sample != "Al Roy" {
 		t.Errorf("the asset list gives %+v", plan)
@@ -94,7 +94,7 @@ func TestEmployeeNumbersFindPeopleAcrossLists(t *testing.T) {
 	if want := []string{"42", "41", "57", "44"}; !slices.Equal(numbers, want) {
 		t.Errorf("the users have the numbers %q, want %q", numbers, want)
 	}
-	other := p.ImportTable(t, "asset", "Name,User,Emp ID\np5,Ida M. Berg,HR-90210\n", site.ImportCorrections{}).Plan
+	other := p.ImportTable(t, "asset", "Name,User,Emp ID\np5,Ida M. Berg,HR-90210\n", imports.ImportCorrections{}).Plan
 	if other.Create["person"] > 0 {
 		t.Errorf("a number from another system gives %+v", other)
 	}
@@ -102,7 +102,7 @@ func TestEmployeeNumbersFindPeopleAcrossLists(t *testing.T) {
 
 func TestAStaffListWithNamesakesCanBeImportedAgain(t *testing.T) {
 	const staff = "ID,Name,Department\n1,Bo Holt,Sales\n2,Bo Holt,Sales\n"
-	p, answers := apptest.New(t), site.ImportCorrections{Answers: map[string]string{"columns": "suggested"}}
+	p, answers := apptest.New(t), imports.ImportCorrections{Answers: map[string]string{"columns": "suggested"}}
 	for _, step := range []struct {
 		table   string
 		created int
@@ -117,8 +117,8 @@ func TestAStaffListWithNamesakesCanBeImportedAgain(t *testing.T) {
 func TestAnUpdateBeforeTheEndIsNotedOnce(t *testing.T) {
 	const table = "ID,Title,Status,Created,Updated,Closed\nC-1,Patch,Closed,2026-01-02 09:00,2026-01-03 09:00,2026-01-09 16:30\n"
 	p := apptest.New(t)
-	p.ImportTable(t, "change", table, site.ImportCorrections{})
-	if again := p.ImportTable(t, "change", table, site.ImportCorrections{}).Plan; again.Change > 0 || again.Skip != 1 {
+	p.ImportTable(t, "change", table, imports.ImportCorrections{})
+	if again := p.ImportTable(t, "change", table, imports.ImportCorrections{}).Plan; again.Change > 0 || again.Skip != 1 {
 		t.Errorf("the second import gives %+v", again)
 	}
 }
@@ -134,7 +134,7 @@ func TestANamesakeDoesNotInvalidateAnImportedRow(t *testing.T) {
 	if plan := importSettled(t, p, "incident", tickets).Plan; plan.Change > 0 {
 		t.Errorf("the ticket changes: %+v", plan.Differences)
 	}
-	plan := p.ImportTable(t, "risk", risks+"R-2,Flood,Wei Chen\n", site.ImportCorrections{}).Plan
+	plan := p.ImportTable(t, "risk", risks+"R-2,Flood,Wei Chen\n", imports.ImportCorrections{}).Plan
 	if got := fmt.Sprint(plan.Change, plan.Failed, plan.ReasonLines); got != "0 1 map[The record already exists.:[2]]" {
 		t.Errorf("changed, rejected and skipped: %s", got)
 	}

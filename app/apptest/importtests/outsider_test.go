@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/imports"
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 const contractsForHR = "Title,Supplier,Start,End,Price\nLeasing,Acme Ltd,2026-01-01,2036-01-01,100\n"
@@ -87,12 +87,12 @@ func TestAnOutsiderIsToldOfARefusedRestrictedRow(t *testing.T) {
 	reconnect(t, outsider, leader)
 	outsider.WaitForText(t, "/conflicts?mine=true", "team_reviews")
 	apptest.AssertOmits(t, outsider.Body(t, "/conflicts"), "Dismissal", "already")
-	parked := apptest.Get[site.ConflictReview](t, outsider, "/conflicts").Parked
+	parked := apptest.Get[conflict.ConflictReview](t, outsider, "/conflicts").Parked
 	if len(parked) != 1 || !strings.HasPrefix(parked[0].Record.Title, "INC-") || parked[0].Options.Apply || !parked[0].Options.Keep {
 		t.Fatalf("the outsider sees %+v", parked)
 	}
 	member.WaitForText(t, "/conflicts", `"exists"`) // Restricted records sync apart from the site's.
-	if seen := apptest.Get[site.ConflictReview](t, member, "/conflicts").Parked; len(seen) != 1 || seen[0].Reason.Code != "exists" {
+	if seen := apptest.Get[conflict.ConflictReview](t, member, "/conflicts").Parked; len(seen) != 1 || seen[0].Reason.Code != "exists" {
 		t.Errorf("the member sees %+v", seen)
 	}
 	apptest.AssertOmits(t, member.Body(t, "/conflicts"), "file again")
@@ -189,7 +189,7 @@ func TestAnOutsiderIsToldOfAnOfflineEditThatARestrictionOvertook(t *testing.T) {
 	finishFollowUps(t, leader)
 	outsider.CatchUpWith(t, leader)
 	apptest.AssertOmits(t, outsider.Body(t, "/conflicts"), "Salary", "Pay slip")
-	parked := apptest.Get[site.ConflictReview](t, outsider, "/conflicts").Parked
+	parked := apptest.Get[conflict.ConflictReview](t, outsider, "/conflicts").Parked
 	if len(parked) != 1 || parked[0].Record.Title != "INC-BER-00001" || parked[0].Options.Apply || !parked[0].Options.Keep {
 		t.Fatalf("the outsider sees %+v", parked)
 	}

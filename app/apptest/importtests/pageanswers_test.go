@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestThePreviewAsksWhichLinesAreHeadings(t *testing.T) {
@@ -14,8 +14,8 @@ func TestThePreviewAsksWhichLinesAreHeadings(t *testing.T) {
 	id := p.PlanDocuments(t, "article", map[string]string{"a:b.md": guide}).ID
 	apptest.AssertContains(t, p.Body(t, "/imports/"+id), `"outline":[{"number":1,"text":"Read this.","level":0,"isPlain":true},`+
 		`{"number":2,"text":"Take care","level":2},`, `{"number":4,"text":"Use C#","level":0},`, `{"number":6,"text":"Ports:","level":0},`)
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:2:a:b.md": "0"}})
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"heading:4:a:b.md": "3"}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"heading:2:a:b.md": "0"}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"heading:4:a:b.md": "3"}})
 	p.RunImport(t, id)
 	const want = "Read this.\n\n**Take care**\n\nSave.\n\n### Use C# #\n\n```\n**Code**\n```\n\n- **Item**\n\n**Ports**:\n\nOpen 443."
 	if got := activeTitled(t, p, "Guide").Text("body"); got != want {
@@ -34,8 +34,8 @@ func TestAPageCanBeLeftOut(t *testing.T) {
 	id := p.PlanDocuments(t, "article", map[string]string{
 		"index.md": "# Wiki\n\nSee [the VPN](vpn.md).\n", "vpn.md": "# VPN\n\nRead [the start](index.md).\n", "mail.md": "# Mail\n\nSend.\n",
 	}).ID
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"page:index.md": "skip", "page:mail.md": "skip"}})
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"page:mail.md": "import"}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"page:index.md": "skip", "page:mail.md": "skip"}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"page:mail.md": "import"}})
 	apptest.AssertContains(t, p.Body(t, "/imports/"+id), "You left the page out.", "The linked page index.md is not imported.")
 	p.RunImport(t, id)
 	list := p.Body(t, "/records?kind=article")
@@ -50,7 +50,7 @@ func TestTheAnswersAboutADocumentApplyToItsCorrection(t *testing.T) {
 		p := apptest.New(t)
 		files := map[string]string{"backup.md": "# Backup\n\nRead this.\n\n" + steps, "old.md": "# Old\n\nIt is obsolete.\n"}
 		id := p.PlanDocuments(t, kind, files).ID
-		p.ReplanImport(t, id, site.ImportCorrections{
+		p.ReplanImport(t, id, imports.ImportCorrections{
 			Answers: map[string]string{"title:backup.md": "Tape backup", "heading:2:backup.md": "2", "page:old.md": "skip"},
 		})
 		p.RunImport(t, id)
@@ -71,7 +71,7 @@ func TestAnUnchangedDocumentKeepsTheAnswersFromAnotherDevice(t *testing.T) {
 	for _, kind := range []string{"article", "runbook"} {
 		files := map[string]string{"backup.md": backup, "safe.md": "# Safe\n\n**Key**\n\nAsk Bo.\n"}
 		id := ana.PlanDocuments(t, kind, files).ID
-		ana.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{
+		ana.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{
 			"title:backup.md": "Tape backup", "heading:4:backup.md": "0", "heading:6:backup.md": "2", "heading:8:backup.md": "3",
 			"heading:11:backup.md": "3", "title:safe.md": "Key", "heading:1:safe.md": "2",
 		}})
@@ -84,11 +84,11 @@ func TestAnUnchangedDocumentKeepsTheAnswersFromAnotherDevice(t *testing.T) {
 		ben.CatchUpWith(t, ana)
 		expectPages(t, ben, ben.PlanDocuments(t, kind, files), "Key skip, Tape backup skip")
 
-		renamed := site.ImportCorrections{Answers: map[string]string{"title:backup.md": "Tapes"}}
+		renamed := imports.ImportCorrections{Answers: map[string]string{"title:backup.md": "Tapes"}}
 		apptest.AssertContains(t, ben.Body(t, "/imports/"+ben.ReplanImport(t, ben.PlanDocuments(t, kind, files).ID, renamed).ID),
 			`"title":"Tapes","outcome":"update"`)
 		files["backup.md"] = strings.Replace(backup, "Monday", "Friday", 1)
-		replace := site.ImportCorrections{Answers: map[string]string{"namesakes": "replace"}}
+		replace := imports.ImportCorrections{Answers: map[string]string{"namesakes": "replace"}}
 		expectPages(t, ben, ben.ReplanImport(t, ben.PlanDocuments(t, kind, files).ID, replace), "Backup update, Key skip")
 	}
 }

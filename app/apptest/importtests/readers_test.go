@@ -5,20 +5,20 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/knowledge"
-	"holdfast/backend/site"
 )
 
 func TestCommentsThatWereImportedAsRepliesAreRecognisedAndNewOnesAreNotes(t *testing.T) {
 	p := apptest.New(t)
 	const table = "Number,Title,Comments\nINC7,Jam,Oiled\n"
-	p.ImportTable(t, "", table, site.ImportCorrections{Columns: map[string]string{"Comments": "replies"}})
+	p.ImportTable(t, "", table, imports.ImportCorrections{Columns: map[string]string{"Comments": "replies"}})
 	for _, kind := range []string{"", "incident"} {
-		if again := p.ImportTable(t, kind, table, site.ImportCorrections{}); again.Result != nil {
+		if again := p.ImportTable(t, kind, table, imports.ImportCorrections{}); again.Result != nil {
 			t.Errorf("the same file changes something: %+v", again.Result)
 		}
 	}
-	p.ImportTable(t, "incident", table+"INC8,Hum,User error\n", site.ImportCorrections{})
+	p.ImportTable(t, "incident", table+"INC8,Hum,User error\n", imports.ImportCorrections{})
 	for title, want := range map[string]string{"Jam": "1 0", "Hum": "0 1"} {
 		fields := activeTitled(t, p, title).Fields
 		if got := fmt.Sprint(len(fields["replies"].Items), len(fields["notes"].Items)); got != want {
@@ -35,7 +35,7 @@ func TestAConfluenceImportAsksWhoMayReadItsPages(t *testing.T) {
 			`</span></h1></div><div id="main-content"><p>Collect your token at the desk.</p></div></body></html>`}
 		id := p.PlanDocuments(t, "", files).ID
 		p.AssertRefused(t, "/imports/"+id+"/run", nil, "who may read")
-		expectPages(t, p, p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"readers": readers}}), title+" create")
+		expectPages(t, p, p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"readers": readers}}), title+" create")
 		article := activeTitled(t, p, title).ID.String()
 		if knowledge.IsInPortal(p.Record(t, article)) {
 			t.Errorf("%s: a draft is in the portal", readers)

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // restrictToHR restricts the record with a title, and waits until the outsider has only its placeholder.
@@ -20,7 +20,7 @@ func restrictToHR(t *testing.T, leader, outsider *apptest.App, title string) {
 }
 
 // expectHiddenRows compares the new records with the rows that are skipped as restricted records, and as their possible corrections.
-func expectHiddenRows(t *testing.T, plan *site.ImportPlan, want string) {
+func expectHiddenRows(t *testing.T, plan *imports.ImportPlan, want string) {
 	t.Helper()
 	if got := fmt.Sprint(plan.Create, plan.ReasonCodes["recordRestricted"], plan.ReasonCodes["mayCorrectRestricted"]); got != want {
 		t.Errorf("got %s, want %s: %+v", got, want, plan)

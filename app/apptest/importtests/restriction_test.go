@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -32,14 +33,14 @@ func TestATableRestrictsRecordsButNeverLiftsARestriction(t *testing.T) {
 	team := joinTeamHR(t, p)
 	const headings = "Number,Title,Restricted to\n"
 	result := p.ImportTable(
-		t, "incident", headings+"T1,Dismissal,HR\nT2,Lawsuit,Legal\nT3,Printer jams,\n", site.ImportCorrections{},
+		t, "incident", headings+"T1,Dismissal,HR\nT2,Lawsuit,Legal\nT3,Printer jams,\n", imports.ImportCorrections{},
 	).Result
 	if result.Create["incident"] != 2 || result.Create["team"] != 0 || result.Failed != 1 {
 		t.Fatalf("the import gave %+v", result)
 	}
 	apptest.AssertContains(t, fmt.Sprint(result.Errors), "Legal", "not a known team")
 	id := onlyRestrictedIncident(t, p, team)
-	if plan := p.ImportTable(t, "incident", headings+"T1,Dismissal of Ben,\n", site.ImportCorrections{}).Plan; plan.Change != 1 {
+	if plan := p.ImportTable(t, "incident", headings+"T1,Dismissal of Ben,\n", imports.ImportCorrections{}).Plan; plan.Change != 1 {
 		t.Fatalf("the second import plans %+v", plan)
 	}
 	p.WaitForField(t, id, "title", "Dismissal of Ben")
@@ -50,7 +51,7 @@ func TestATableRestrictsRecordsButNeverLiftsARestriction(t *testing.T) {
 	exported, _ := p.ExportTable(t, "kind=incident&columns=number&columns=title")
 	other := apptest.New(t)
 	otherTeam := joinTeamHR(t, other)
-	other.ImportTable(t, "incident", exported, site.ImportCorrections{})
+	other.ImportTable(t, "incident", exported, imports.ImportCorrections{})
 	onlyRestrictedIncident(t, other, otherTeam)
 }
 
@@ -60,7 +61,7 @@ func TestAFullExportKeepsRestrictions(t *testing.T) {
 	id := from.CreateIncident(t, apptest.Fields{"title": "Dismissal", "restricted_to": team})
 	from.WaitForText(t, "/records/"+id, `"number":"`)
 	var export bytes.Buffer
-	if err := from.Services().Exchange.Export(t.Context(), &export, false); err != nil {
+	if err := from.Imports().Export(t.Context(), &export, false); err != nil {
 		t.Fatal(err)
 	}
 	apptest.AssertOmits(t, export.String(), `"placement"`, `"envelopes"`, `"placeholder"`)

@@ -40,7 +40,7 @@ func exportOf(t *testing.T, p *apptest.App) string {
 	t.Helper()
 	p.Settle(t)
 	var export strings.Builder
-	if err := p.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := p.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 	return export.String()

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 const failoverPath = "runbooks/failover.md"
@@ -45,7 +45,7 @@ func editFailover(t *testing.T, old, new string) func(*apptest.App) {
 	return func(p *apptest.App) {
 		file, err := p.Services().Config.File(t.Context(), failoverPath, "")
 		if err == nil {
-			_, err = p.Services().Config.Edit(t.Context(), failoverPath, strings.Replace(file.Text, old, new, 1), file.Commit)
+			_, err = p.Parts().Config.Edit(t.Context(), failoverPath, strings.Replace(file.Text, old, new, 1), file.Commit)
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -53,9 +53,9 @@ func editFailover(t *testing.T, old, new string) func(*apptest.App) {
 	}
 }
 
-func publishDraft(t *testing.T, p *apptest.App) site.Publication {
+func publishDraft(t *testing.T, p *apptest.App) configedit.Publication {
 	t.Helper()
-	return apptest.Post[site.Publication](t, p, "/config/publish", apptest.Fields{"message": "Correct the runbook"})
+	return apptest.Post[configedit.Publication](t, p, "/config/publish", apptest.Fields{"message": "Correct the runbook"})
 }
 
 func TestCorrectionsOfAnImportedRunbookMerge(t *testing.T) {
@@ -77,11 +77,11 @@ func TestCorrectionsOfAnImportedRunbookMerge(t *testing.T) {
 func TestAnOverlapInFrontMatterSaysOnlyWhatToDo(t *testing.T) {
 	ben := divergeFailover(t, editFailover(t, `"Failover"`, "Switch over"), editFailover(t, `"Failover"`, "Take over"))
 	publishDraft(t, ben)
-	status, err := ben.Services().Config.Status(t.Context())
+	status, err := ben.Parts().Config.Status(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, problems := range [][]site.ConfigProblem{status.Problems, publishDraft(t, ben).Problems} {
+	for _, problems := range [][]configedit.ConfigProblem{status.Problems, publishDraft(t, ben).Problems} {
 		if len(problems) != 1 || !strings.Contains(problems[0].What.String(), "remove the marker lines") {
 			t.Errorf("the problems are %+v", problems)
 		}
@@ -94,7 +94,7 @@ func TestARemovalAgainstACorrectionIsReportedAsSuch(t *testing.T) {
 			byBen, byAna := importFailover(t, "443", "444"), func(p *apptest.App) {
 				file, err := p.Services().Config.File(t.Context(), failoverPath, "")
 				if err == nil {
-					_, err = p.Services().Config.Edit(t.Context(), failoverPath, "", file.Commit)
+					_, err = p.Parts().Config.Edit(t.Context(), failoverPath, "", file.Commit)
 				}
 				if err != nil {
 					t.Fatal(err)
@@ -104,7 +104,7 @@ func TestARemovalAgainstACorrectionIsReportedAsSuch(t *testing.T) {
 				byAna, byBen = byBen, byAna
 			}
 			ben := divergeFailover(t, byAna, byBen)
-			if status, err := ben.Services().Config.Status(t.Context()); err != nil || len(status.Notices) == 0 ||
+			if status, err := ben.Parts().Config.Status(t.Context()); err != nil || len(status.Notices) == 0 ||
 				!strings.Contains(status.Notices[0].What.String(), notice) {
 				t.Errorf("the notices are %+v, %v", status.Notices, err)
 			}

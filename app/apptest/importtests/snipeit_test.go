@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -71,7 +72,7 @@ func TestSnipeITFilesGiveTheSameRecordsInAnyOrderAndOnlyOnce(t *testing.T) {
 			expectRows(t, p, "supply", "title,quantity,users", "Mouse|7|Eva Roth")
 			p.WaitForText(t, "/licences/positions", `"owned":12,"used":2`)
 			var export bytes.Buffer
-			if err := p.Services().Exchange.Export(t.Context(), &export, false); err != nil {
+			if err := p.Imports().Export(t.Context(), &export, false); err != nil {
 				t.Fatal(err)
 			}
 			apptest.AssertOmits(t, export.String(), "SECRET")
@@ -84,7 +85,7 @@ func TestSnipeITProductKeysReachOnlyRestrictedLicences(t *testing.T) {
 	team := joinTeamHR(t, p)
 	first, _, _ := strings.Cut(snipeLicences, "Office,SECRET-B")
 	p.ImportDetected(t, first)
-	answers := site.ImportCorrections{Answers: map[string]string{"keys": "HR"}}
+	answers := imports.ImportCorrections{Answers: map[string]string{"keys": "HR"}}
 	apptest.AssertContains(t, fmt.Sprint(p.ImportTable(t, "", snipeLicences, answers).Plan.Warnings), "product_key Produktschlüssel 1 2")
 	var notes []string
 	err := p.Store().EachView(t.Context(), func(state *record.State) error {
@@ -109,7 +110,7 @@ func TestSnipeITProductKeysReachOnlyRestrictedLicences(t *testing.T) {
 func TestANewerSnipeITFileUpdatesImportedValuesAndKeepsEdits(t *testing.T) {
 	p := apptest.New(t)
 	const file = "Item name,Username,Seats,Purchase Cost,Manufacturer,Reassignable\nCAD,tom,5,10,Maker,yes\nCAD,eva,5,10,Maker,yes\n"
-	p.ImportTable(t, "", file, site.ImportCorrections{Answers: map[string]string{"cost": "seat"}})
+	p.ImportTable(t, "", file, imports.ImportCorrections{Answers: map[string]string{"cost": "seat"}})
 	p.WaitForText(t, "/licences/positions", `"owned":5,"used":2`)
 	id := apptest.Get[site.RecordList](t, p, "/records?kind=licence").Records[0].ID
 	p.CommitEdit(t, id, map[string]any{"op": "set", "field": "publisher", "value": "Ours"})
@@ -122,7 +123,7 @@ func TestANewerSnipeITFileUpdatesImportedValuesAndKeepsEdits(t *testing.T) {
 	if questions := p.PlanImport(t, seats).Table.Questions; len(questions) != 1 || questions[0].Answer != "" {
 		t.Errorf("a list of seats asks %+v", questions)
 	}
-	plan := p.ImportTable(t, "", seats, site.ImportCorrections{Answers: map[string]string{"item": "CAD"}}).Plan
+	plan := p.ImportTable(t, "", seats, imports.ImportCorrections{Answers: map[string]string{"item": "CAD"}}).Plan
 	if plan.Change != 1 || plan.Failed != 1 {
 		t.Errorf("the seats give %+v", plan)
 	}

@@ -13,8 +13,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/service/sla"
-	"holdfast/backend/site"
 )
 
 // cellsFor returns a generator of cells for a field, or nil if the test does not cover the field.
@@ -98,7 +98,7 @@ func TestEveryMappedCellIsStoredOrAnnounced(t *testing.T) {
 			rows[title] = row.Example(seed)
 			table += title + "," + strings.Join(rows[title], ",") + "\n"
 		}
-		done := p.ImportTable(t, kind.Name, table, site.ImportCorrections{Columns: columns})
+		done := p.ImportTable(t, kind.Name, table, imports.ImportCorrections{Columns: columns})
 		checks = append(checks, func() { checkStoredCells(t, p, kind, fields, rows, done) })
 	}
 	p.RunJobs(t)
@@ -108,7 +108,7 @@ func TestEveryMappedCellIsStoredOrAnnounced(t *testing.T) {
 }
 
 func checkStoredCells(
-	t *testing.T, p *apptest.App, kind *record.Kind, fields []record.Definition, rows map[string][]string, done site.Import,
+	t *testing.T, p *apptest.App, kind *record.Kind, fields []record.Definition, rows map[string][]string, done imports.Import,
 ) {
 	isOther := func(s *record.State) bool { return rows[s.Text(kind.Title)] == nil }
 	states := slices.DeleteFunc(p.Desk().Records().Find(kind.Name, nil), isOther)
@@ -142,7 +142,9 @@ func TestThePreviewShowsTextsWithoutMarkdownEscapes(t *testing.T) {
 	const text = "[Bo Holt]: Cancelling"
 	table := "number,short_description,description,work_notes,sys_created_on\nINC0000001,Jam," + text + "," + text + ",2026-01-05\n"
 	preview := apptest.New(t).ImportDetected(t, table).Plan.Preview
-	if shown := slices.DeleteFunc(slices.Clone(preview), func(v site.ImportDifference) bool { return v.There != text }); len(shown) != 2 {
+	if shown := slices.DeleteFunc(slices.Clone(preview), func(v imports.ImportDifference) bool {
+		return v.There != text
+	}); len(shown) != 2 {
 		t.Errorf("the preview is %+v", preview)
 	}
 }
@@ -154,15 +156,15 @@ func TestValuesThatTheLeaderReplacesAreAnnounced(t *testing.T) {
 		{"contract", "Title,Status,Start,End\nLine,Approved,2019-01-01,2019-12-31\n", "Status 1 Approved → Expired"},
 		{"contract", "Title,Monthly cost,Annual cost\nHosting,50,1200\n", "Annual cost 1 1200.00 → 600.00"},
 	} {
-		done := p.ImportTable(t, c.kind, c.table, site.ImportCorrections{})
-		for _, warnings := range [][]site.ImportWarning{done.Plan.Warnings, done.Result.Warnings} {
+		done := p.ImportTable(t, c.kind, c.table, imports.ImportCorrections{})
+		for _, warnings := range [][]imports.ImportWarning{done.Plan.Warnings, done.Result.Warnings} {
 			if len(warnings) != 1 || warnings[0].Cause != exchange.WarnOverridden ||
 				fmt.Sprint(warnings[0].Column, " ", warnings[0].Count, " ", warnings[0].Sample) != c.want {
 				t.Errorf("%q gives %+v", c.table, warnings)
 			}
 		}
 		_, stored, _ := strings.Cut(c.want, "→ ")
-		if !slices.ContainsFunc(done.Plan.Preview, func(v site.ImportDifference) bool { return v.There == stored }) {
+		if !slices.ContainsFunc(done.Plan.Preview, func(v imports.ImportDifference) bool { return v.There == stored }) {
 			t.Errorf("the preview of %q is %+v", c.table, done.Plan.Preview)
 		}
 	}

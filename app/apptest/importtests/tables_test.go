@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -27,7 +28,7 @@ fields:
 // as the original or as exported.
 func TestTableOfAnyKindRoundTrips(t *testing.T) {
 	p := apptest.New(t)
-	edited, err := p.Services().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, "")
+	edited, err := p.Parts().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, "")
 	if err != nil || len(edited.Problems)+len(edited.Notices) > 0 {
 		t.Fatal(err, edited)
 	}
@@ -37,12 +38,12 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 		"7;Scanner fails;Worn roller;Use the other one;Ben Low;High;Root cause analysis;=C-12;South lab;1.299,50 €;31.12.2025;1.200;ja;Lamp breaks",
 		"8;Lamp breaks;;;Ben Low;Low;new;;attic;;;;nein;",
 	}, "\n")
-	imported := p.ImportTable(t, "problem", table, site.ImportCorrections{})
+	imported := p.ImportTable(t, "problem", table, imports.ImportCorrections{})
 	if imported.Result == nil || imported.Result.Create["problem"] != 2 || imported.Result.Create["person"] != 1 ||
 		imported.Result.Failed > 0 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
-	if unknown := slices.IndexFunc(imported.Table.Words, func(w site.ImportValueMapping) bool {
+	if unknown := slices.IndexFunc(imported.Table.Words, func(w imports.ImportValueMapping) bool {
 		return w.Word == "attic" && !w.Known
 	}); unknown < 0 {
 		t.Errorf("nobody says that there is no attic: %+v", imported.Table.Words)
@@ -110,7 +111,7 @@ func TestTableOfAnyKindRoundTrips(t *testing.T) {
 		if again != table {
 			kind = "" // detected from the record numbers
 		}
-		if plan := p.ImportTable(t, kind, again, site.ImportCorrections{}); plan.Result != nil || plan.Plan.Skip != 2 ||
+		if plan := p.ImportTable(t, kind, again, imports.ImportCorrections{}); plan.Result != nil || plan.Plan.Skip != 2 ||
 			plan.Plan.Failed > 0 ||
 			len(plan.Plan.Kept) > 0 {
 			t.Errorf("%s would do %+v, kept %v, failed %+v", name, plan.Plan, plan.Plan.Kept, plan.Plan.Errors)

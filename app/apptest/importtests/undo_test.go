@@ -26,9 +26,9 @@ import (
 const ticketsToUndo = "Number,Short description,Caller,Assignment group,Category\n" +
 	"INC001,Printer jams,Bo Chen <bo@example.org>,Printing,Paper\nINC002,VPN drops,Eva Roth,Tunnels,Cables\nINC003,No sound,Ida Berg,,\n"
 
-func importSettled(t *testing.T, p *apptest.App, kind, file string) site.Import {
+func importSettled(t *testing.T, p *apptest.App, kind, file string) imports.Import {
 	t.Helper()
-	done := p.ImportTable(t, kind, file, site.ImportCorrections{})
+	done := p.ImportTable(t, kind, file, imports.ImportCorrections{})
 	if done.Plan.Failed > 0 {
 		t.Fatalf("the import rejects %v", done.Plan.Errors)
 	}
@@ -315,13 +315,13 @@ func TestACorrectedListUpdatesPeopleWithoutAnUndo(t *testing.T) {
 
 func TestACorrectedListOfSeatsUpdatesItsLicences(t *testing.T) {
 	p := apptest.New(t)
-	importSeats := func(users ...string) site.Import {
+	importSeats := func(users ...string) imports.Import {
 		file := "Software,User,Email,Cost\n"
 		for _, name := range users {
 			file += fmt.Sprintf("Rider,%s Holt,%s.holt@example.org,10\n", name, strings.ToLower(name))
 		}
 		defer p.Settle(t)
-		return p.ImportTable(t, "licence", file, site.ImportCorrections{Answers: map[string]string{"seats": "together"}})
+		return p.ImportTable(t, "licence", file, imports.ImportCorrections{Answers: map[string]string{"seats": "together"}})
 	}
 	expectSeats := func(want string) {
 		t.Helper()
@@ -359,7 +359,7 @@ func TestALicenceMayHaveMoreUsersThanOneEditHolds(t *testing.T) {
 	for n := range limit.MutationsMax + 1 {
 		fmt.Fprintf(&file, "Rider,user%d@example.org\n", n)
 	}
-	p.ImportTable(t, "licence", file.String(), site.ImportCorrections{Answers: map[string]string{"seats": "together"}})
+	p.ImportTable(t, "licence", file.String(), imports.ImportCorrections{Answers: map[string]string{"seats": "together"}})
 	if got := len(activeTitled(t, p, "Rider").Refs("users")); got != limit.MutationsMax+1 {
 		t.Errorf("the licence has %d users", got)
 	}
@@ -437,7 +437,7 @@ func TestAnInterruptedUndoIsListedAndContinued(t *testing.T) {
 	id := importSettled(t, p, "incident", ticketsToUndo).ID
 	listed := func() imports.PastImport { return apptest.Get[imports.PastImports](t, p, "/imports").Imports[0] }
 	ctx := interruptedOnceBegun{context.Background(), func() bool { return listed().Undoing != nil }}
-	if _, err := p.Services().Exchange.(*imports.Imports).Undo(ctx, p.Services().NewReadContext(), id, false); err == nil {
+	if _, err := p.Imports().Undo(ctx, p.Services().NewReadContext(), id, false); err == nil {
 		t.Fatal("the undo reported no progress")
 	}
 	p.Stop(t)

@@ -31,7 +31,7 @@ func reconnect(t *testing.T, desktop, leader *apptest.App) {
 // runOffline runs a planned import without waiting for its commit.
 func runOffline(t *testing.T, p *apptest.App, id string) {
 	t.Helper()
-	if err := p.Services().Exchange.Run(t.Context(), id); err != nil {
+	if err := p.Imports().Run(t.Context(), id); err != nil {
 		t.Fatal(err)
 	}
 	p.WaitForText(t, "/imports/"+id, `"state":"done"`)

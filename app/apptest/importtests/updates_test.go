@@ -8,6 +8,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/desk"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -38,11 +39,11 @@ func checkDuplicateNames(t *testing.T, file string) {
 	}
 
 	const namesakes = "Name,E-mail\nMiller,a@one.example\nMiller,b@two.example\n"
-	if plan := p.ImportTable(t, "supplier", namesakes, site.ImportCorrections{}).Plan; plan.Create["supplier"] != 2 ||
+	if plan := p.ImportTable(t, "supplier", namesakes, imports.ImportCorrections{}).Plan; plan.Create["supplier"] != 2 ||
 		len(plan.Warnings) != 1 {
 		t.Errorf("two suppliers of one name give %+v", plan)
 	}
-	if plan := p.ImportTable(t, "supplier", namesakes, site.ImportCorrections{}).Plan; plan.Skip != 2 || plan.Failed > 0 {
+	if plan := p.ImportTable(t, "supplier", namesakes, imports.ImportCorrections{}).Plan; plan.Skip != 2 || plan.Failed > 0 {
 		t.Errorf("their second import gives %+v", plan)
 	}
 }

@@ -10,14 +10,14 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/web"
 )
 
 // Upload chunks bypass the validation that other request bodies get, so their own checks are tested here.
 func TestUploadChunksAreValidated(t *testing.T) {
 	p := apptest.New(t)
-	x, err := p.Services().Exchange.Begin(t.Context(), site.ImportRequest{As: "jsonl", Name: "tickets.jsonl", Size: 1 << 20})
+	x, err := p.Imports().Begin(t.Context(), imports.ImportRequest{As: "jsonl", Name: "tickets.jsonl", Size: 1 << 20})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,6 +54,6 @@ func TestAnUploadIsDeletedOnceItsImportHasEnded(t *testing.T) {
 	requireUploads(2)
 	p.RunImport(t, imported.ID)
 	requireUploads(1)
-	apptest.Post[site.Import](t, p, "/imports/"+cancelled.ID+"/cancel", nil)
+	apptest.Post[imports.Import](t, p, "/imports/"+cancelled.ID+"/cancel", nil)
 	requireUploads(0)
 }

@@ -28,7 +28,7 @@ func TestALoneApproverNeedsTheAdministratorsSettingAndIsImportedAsSuch(t *testin
 	apptest.AssertOmits(t, p.Body(t, "/tickets/"+id), `"imported":true`)
 
 	var export strings.Builder
-	if err := p.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := p.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 	other := apptest.New(t, apptest.Frozen())

@@ -10,8 +10,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
 	"holdfast/backend/site/configsync"
+	"holdfast/backend/site/conflict"
 )
 
 func TestTwoResolutionsAndACorrectionAreToldApart(t *testing.T) {
@@ -53,10 +53,10 @@ func TestErasingANoteErasesTheOtherNotesThatKeptItsText(t *testing.T) {
 }
 
 // overtakenCard returns the card for a publication by author that one of ana's has overtaken.
-func overtakenCard(t *testing.T, ana *apptest.App, author record.ID) site.ParkedEdit {
+func overtakenCard(t *testing.T, ana *apptest.App, author record.ID) conflict.ParkedEdit {
 	t.Helper()
 	ana.PublishFile(t, "runbooks/a.md", "---\ntitle: A\n---\nRestart it.\n")
-	service, isService := ana.Services().Config.(*configsync.Service)
+	service, isService := ana.Parts().Config.(*configsync.Service)
 	if !isService {
 		t.Fatalf("the configuration is a %T", ana.Services().Config)
 	}
@@ -68,7 +68,7 @@ func overtakenCard(t *testing.T, ana *apptest.App, author record.ID) site.Parked
 		t.Fatal(err)
 	}
 	ana.WaitForText(t, "/conflicts", `"total":1`)
-	return apptest.Get[site.ConflictReview](t, ana, "/conflicts").Parked[0]
+	return apptest.Get[conflict.ConflictReview](t, ana, "/conflicts").Parked[0]
 }
 
 func TestACardForOnesOwnTwoPublicationsDoesNotRepeatItself(t *testing.T) {

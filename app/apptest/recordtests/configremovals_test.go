@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 func TestTheDraftReportsOnlyRemovalsThatRecordsUse(t *testing.T) {
@@ -19,7 +19,7 @@ fields:
 	p.CreateIncident(t, nil)
 	withRoom := p.CreateIncident(t, apptest.Fields{"own_room": "2.14"})
 	p.Create(t, "request", apptest.Fields{"title": "Monitor", "caller_name": "Eva", "channel": "phone"})
-	if got := apptest.Get[site.ConfigRemovals](t, p, "/config/removals"); len(got.Fields)+len(got.Statuses) > 0 {
+	if got := apptest.Get[configedit.ConfigRemovals](t, p, "/config/removals"); len(got.Fields)+len(got.Statuses) > 0 {
 		t.Fatalf("an unchanged draft removes %+v", got)
 	}
 
@@ -29,11 +29,11 @@ fields:
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := p.Services().Config.Edit(t.Context(), path, newKeys.Replace(file.Text), file.Commit); err != nil {
+		if _, err := p.Parts().Config.Edit(t.Context(), path, newKeys.Replace(file.Text), file.Commit); err != nil {
 			t.Fatal(err)
 		}
 	}
-	got := apptest.Get[site.ConfigRemovals](t, p, "/config/removals")
+	got := apptest.Get[configedit.ConfigRemovals](t, p, "/config/removals")
 	if len(got.Statuses) != 1 || got.Statuses[0].Label != "New" || got.Statuses[0].Records != 2 {
 		t.Errorf("the removed statuses are %+v, want New with two incidents", got.Statuses)
 	}

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func reconnect(t *testing.T, ana, ben *apptest.App) {
@@ -37,18 +38,18 @@ func reconnectWithoutRoles(t *testing.T, ana, ben *apptest.App) {
 }
 
 // onlyCard returns the reader's single conflict, which must be a parked action.
-func onlyCard(t *testing.T, reader *apptest.App) site.ParkedEdit {
+func onlyCard(t *testing.T, reader *apptest.App) conflict.ParkedEdit {
 	t.Helper()
-	review := apptest.Get[site.ConflictReview](t, reader, "/conflicts")
+	review := apptest.Get[conflict.ConflictReview](t, reader, "/conflicts")
 	if counted := apptest.Get[site.SyncStatus](t, reader, "/sync").Decisions; review.Total != 1 || len(review.Parked) != 1 || counted != 1 {
 		t.Fatalf("%d conflicts are counted: %s", counted, reader.Body(t, "/conflicts"))
 	}
 	return review.Parked[0]
 }
 
-func settleAll(t *testing.T, by *apptest.App, want string, items ...site.SettlementRequest) {
+func settleAll(t *testing.T, by *apptest.App, want string, items ...conflict.SettlementRequest) {
 	t.Helper()
-	results := apptest.Post[site.SettlementResults](t, by, "/conflicts/settle", apptest.Fields{"items": items}).Results
+	results := apptest.Post[conflict.SettlementResults](t, by, "/conflicts/settle", apptest.Fields{"items": items}).Results
 	for i := range items {
 		if results[i].Result != want {
 			t.Fatalf("%+v is %s, want %s: %v", items[i], results[i].Result, want, results[i].Reason)
@@ -84,25 +85,29 @@ func parkJob(t *testing.T, ana, ben *apptest.App, fields apptest.Fields) (id str
 	return id
 }
 
-func filePathOf(card site.ParkedEdit) string {
+func filePathOf(card conflict.ParkedEdit) string {
 	return "/conflicts/files/" + card.Files[0].Item + "/content?edit=" + url.QueryEscape(card.Edit)
 }
 
 func TestTwoDecisionsAreSettledInEveryOfferedWay(t *testing.T) {
 	for name, c := range map[string]struct {
-		request            site.SettlementRequest
+		request            conflict.SettlementRequest
 		status, resolution string
 	}{
-		"keep":  {site.SettlementRequest{Choice: "keep"}, "on_hold", ""},
-		"apply": {site.SettlementRequest{Choice: "apply"}, "resolved", "Restarted"},
-		"mine":  {site.SettlementRequest{Choice: "mine"}, "resolved", "Restarted"},
-		"edit":  {site.SettlementRequest{Choice: "apply", Values: apptest.Fields{"resolution_text": "Replaced"}}, "resolved", "Replaced"},
+		"keep":  {conflict.SettlementRequest{Choice: "keep"}, "on_hold", ""},
+		"apply": {conflict.SettlementRequest{Choice: "apply"}, "resolved", "Restarted"},
+		"mine":  {conflict.SettlementRequest{Choice: "mine"}, "resolved", "Restarted"},
+		"edit": {
+			conflict.SettlementRequest{Choice: "apply", Values: apptest.Fields{"resolution_text": "Replaced"}}, "resolved", "Replaced",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ana, ben, id := resolveAgainstHold(t)
 			card := onlyCard(t, ben)
 			words := regexp.MustCompile(`^You resolved this .*at \d+:\d\d\. Ana put it on hold .*at \d+:\d\d: “Do not touch”$`)
-			isPrefilled := slices.ContainsFunc(card.Options.Form, func(f site.CorrectableField) bool { return f.Default == "Restarted" })
+			isPrefilled := slices.ContainsFunc(card.Options.Form, func(f conflict.CorrectableField) bool {
+				return f.Default == "Restarted"
+			})
 			if !words.MatchString(card.Reason.Sentence.String()) || !isPrefilled || card.Options.Recommended != "" {
 				t.Errorf("the card says %q and offers %+v", card.Reason.Sentence, card.Options)
 			}
@@ -124,7 +129,7 @@ func TestTwoDecisionsAreSettledInEveryOfferedWay(t *testing.T) {
 func TestARetryThatIsParkedAgainStaysOneCard(t *testing.T) {
 	ana, ben, id := resolveAgainstHold(t)
 	ben.GoOffline(t)
-	settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
+	settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
 	ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Duplicate"}})
 	reconnect(t, ana, ben)
 	ana.WaitForText(t, "/tickets", `"parked":1`)
@@ -143,7 +148,7 @@ func TestAVisitPlannedTwiceIsDescribedByItsFields(t *testing.T) {
 	reconnect(t, ana, ben)
 	card := onlyCard(t, ben)
 	apptest.AssertContains(t, card.Reason.Sentence.String(), "You changed Visit", "Ana changed Visit")
-	settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: card.Edit})
+	settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: card.Edit})
 	reuniteWithoutConflict(t, ana, ben)
 	apptest.AssertContains(t, ana.Body(t, "/records/"+id), "2040-03-02T09", "2040-03-02T10")
 }
@@ -157,11 +162,11 @@ func TestAParkedJobIsOneCardThatIsCompletedAndApplied(t *testing.T) {
 	}
 	ana.PublishFile(t, "fields/cost.yaml", "kinds: [incident]\nfields: [{key: cost, label: Cost centre, type: text, required: true}]\n")
 	options := onlyCard(t, ana).Options
-	if !slices.ContainsFunc(options.Form, func(f site.CorrectableField) bool { return f.Name == "own_cost" && f.Required }) {
+	if !slices.ContainsFunc(options.Form, func(f conflict.CorrectableField) bool { return f.Name == "own_cost" && f.Required }) {
 		t.Errorf("the options are %+v", options)
 	}
-	apply := func(values apptest.Fields) site.SettlementRequest {
-		return site.SettlementRequest{Choice: "apply", Edit: card.Edits[2], Values: values}
+	apply := func(values apptest.Fields) conflict.SettlementRequest {
+		return conflict.SettlementRequest{Choice: "apply", Edit: card.Edits[2], Values: values}
 	}
 	settleAll(t, ana, "refused", apply(apptest.Fields{"status": "closed"}), apply(apptest.Fields{"nothing": 1}))
 	settleAll(t, ana, "settled", apply(apptest.Fields{"own_cost": "4711", "title": "Plotter 2", "impact": "1", "urgency": "1"}))
@@ -182,9 +187,9 @@ func TestADismissedJobKeepsItsTextAndFile(t *testing.T) {
 			ana.WaitForText(t, "/conflicts", `"state":"here"`)
 			apptest.AssertContains(t, ana.Body(t, filePathOf(card)), "E-42")
 			if route == "/sync/give-up" {
-				apptest.Post[site.PendingEdits](t, ben, route, apptest.Fields{"edits": []string{card.Edit}})
+				apptest.Post[conflict.PendingEdits](t, ben, route, apptest.Fields{"edits": []string{card.Edit}})
 			} else {
-				settleAll(t, ben, "settled", site.SettlementRequest{Choice: "keep", Edit: card.Edit})
+				settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "keep", Edit: card.Edit})
 			}
 			reuniteWithoutConflict(t, ana, ben)
 			for _, device := range []*apptest.App{ana, ben} {
@@ -201,19 +206,19 @@ func TestTwoPeopleSettleTheSameCard(t *testing.T) {
 			ana, ben, id := resolveAgainstHold(t)
 			job := parkJob(t, ana, ben, apptest.Fields{})
 			ben.GoOffline(t)
-			for _, card := range apptest.Get[site.ConflictReview](t, ben, "/conflicts").Parked {
-				settleAll(t, ana, "settled", site.SettlementRequest{Choice: choices[0], Edit: card.Edit})
-				settleAll(t, ben, "settled", site.SettlementRequest{Choice: choices[1], Edit: card.Edit})
+			for _, card := range apptest.Get[conflict.ConflictReview](t, ben, "/conflicts").Parked {
+				settleAll(t, ana, "settled", conflict.SettlementRequest{Choice: choices[0], Edit: card.Edit})
+				settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: choices[1], Edit: card.Edit})
 			}
 			if reconnect(t, ana, ben); choices[0] != choices[1] {
-				cards := apptest.Get[site.ConflictReview](t, ben, "/conflicts?mine=true").Parked
+				cards := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts?mine=true").Parked
 				if status := ana.Record(t, id).Text("status"); len(cards) != 2 || (status == "resolved") != (choices[0] == "apply") {
 					t.Fatalf("it is %s, and Ben sees %s", status, ben.Body(t, "/conflicts"))
 				}
 				for _, card := range cards {
 					told := map[string]string{"keep": "Ana dismissed", "apply": "Ana applied"}[choices[0]]
 					apptest.AssertContains(t, card.Reason.Sentence.String(), told)
-					settleAll(t, ben, "settled", site.SettlementRequest{Choice: choices[1], Edit: card.Edit})
+					settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: choices[1], Edit: card.Edit})
 				}
 			}
 			reuniteWithoutConflict(t, ana, ben)
@@ -247,7 +252,7 @@ func TestAConflictGoesToALeadAfterADay(t *testing.T) {
 	expect := func(lead string) {
 		t.Helper()
 		for name, person := range people {
-			isListed := apptest.Get[site.ConflictReview](t, person, "/conflicts?mine=true").Total == 1
+			isListed := apptest.Get[conflict.ConflictReview](t, person, "/conflicts?mine=true").Total == 1
 			isNotified := apptest.Get[map[string]any](t, person, "/notifications")["conflict"] != nil
 			if isListed != (name == lead) || isNotified != isListed {
 				t.Errorf("it should go to %q, and %s has it listed: %t, notified: %t", lead, name, isListed, isNotified)
@@ -272,7 +277,7 @@ func TestARestrictedConflictStaysInItsTeam(t *testing.T) {
 	parkJob(t, ana, ben, apptest.Fields{"restricted_to": team})
 	card := onlyCard(t, ben)
 	ana.Clock.AdvanceDays(2)
-	keep := site.SettlementRequest{Choice: "keep", Edit: card.Edit}
+	keep := conflict.SettlementRequest{Choice: "keep", Edit: card.Edit}
 	settleAll(t, ana, "not_open", keep)
 	for _, result := range []string{"settled", "not_open"} {
 		apptest.AssertOmits(t, ana.Body(t, "/conflicts")+ana.Body(t, "/conflicts/settled")+ana.Body(t, "/notifications"), "lotter", "belt")
@@ -303,23 +308,25 @@ func TestAThousandConflictsAreSettledTogether(t *testing.T) {
 	}
 	reconnect(t, ana, ben)
 	began := time.Now()
-	review := apptest.Get[site.ConflictReview](t, ben, "/conflicts")
+	review := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts")
 	if t.Log("listed after", time.Since(began)); review.Total != 1000 {
 		t.Fatalf("there are %d conflicts", review.Total)
 	}
-	var items []site.SettlementRequest
+	var items []conflict.SettlementRequest
 	titles := map[string]string{}
 	for i, c := range review.Conflicts {
 		choice := []string{"keep", "apply", "mine"}[i%3]
 		titles[c.Record.ID] = []string{c.Shown.Display, c.Others[0].Display, "Ben"}[i%3]
 		items = append(
-			items, site.SettlementRequest{Choice: choice, Record: c.Record.ID, Field: c.Field, Seen: c.Seen},
-			site.SettlementRequest{Choice: "apply", Edit: review.Parked[i].Edit},
+			items, conflict.SettlementRequest{Choice: choice, Record: c.Record.ID, Field: c.Field, Seen: c.Seen},
+			conflict.SettlementRequest{Choice: "apply", Edit: review.Parked[i].Edit},
 		)
 	}
 	outdated := items[0]
 	outdated.Seen = outdated.Seen[:1]
-	settleAll(t, ben, "refused", outdated, site.SettlementRequest{Choice: "keep"}, site.SettlementRequest{Choice: "keep", Edit: "x"})
+	settleAll(
+		t, ben, "refused", outdated, conflict.SettlementRequest{Choice: "keep"}, conflict.SettlementRequest{Choice: "keep", Edit: "x"},
+	)
 	settleAll(t, ben, "settled", items...)
 	t.Log("settled after", time.Since(began))
 	settleAll(t, ben, "not_open", items...)
@@ -337,11 +344,11 @@ func TestAColleagueReadsWhoLackedPermissionAndThatItWasDismissed(t *testing.T) {
 	apptest.AssertContains(t, onlyCard(t, ben).Reason.Sentence.String(), "You have no role")
 	card := onlyCard(t, ana)
 	apptest.AssertContains(t, card.Reason.Sentence.String(), "Ben did not have permission")
-	if !slices.ContainsFunc(card.Options.Form, func(f site.CorrectableField) bool { return f.Default == "Hall plotter" }) {
+	if !slices.ContainsFunc(card.Options.Form, func(f conflict.CorrectableField) bool { return f.Default == "Hall plotter" }) {
 		t.Errorf("the form lacks the final title: %+v", card.Options.Form)
 	}
-	settleAll(t, ana, "settled", site.SettlementRequest{Choice: "keep", Edit: card.Edit})
-	if apptest.Get[site.SettledConflicts](t, ana, "/conflicts/settled").Parked[0].Settled.Applied {
+	settleAll(t, ana, "settled", conflict.SettlementRequest{Choice: "keep", Edit: card.Edit})
+	if apptest.Get[conflict.SettledConflicts](t, ana, "/conflicts/settled").Parked[0].Settled.Applied {
 		t.Error("the dismissed action is shown as applied")
 	}
 }
@@ -387,7 +394,7 @@ func TestTwoCheckOutsAreDescribedWithoutTheirReceipts(t *testing.T) {
 	if !words.MatchString(card.Reason.Sentence.String()) || len(card.Proposed) != 1 || len(card.Texts) > 0 {
 		t.Errorf("the card says %q, and lists %+v and %+v", card.Reason.Sentence, card.Proposed, card.Texts)
 	}
-	settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: card.Edit})
+	settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: card.Edit})
 	reuniteWithoutConflict(t, ana, ben)
 	apptest.AssertOmits(t, ben.Body(t, "/conflicts/settled"), "Check-out or check-in")
 }

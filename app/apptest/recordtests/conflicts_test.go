@@ -25,6 +25,7 @@ import (
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // genericClient creates and edits records using only the metadata that the API publishes about their kinds.
@@ -127,10 +128,10 @@ func (c *genericClient) create(t *testing.T, p *apptest.App, name string, which 
 }
 
 // conflictsOf returns the open conflicts of a record, by field.
-func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]site.ConflictView {
+func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]conflict.ConflictView {
 	t.Helper()
-	found := map[string]site.ConflictView{}
-	for _, one := range apptest.Get[site.ConflictReview](t, p, "/conflicts").Conflicts {
+	found := map[string]conflict.ConflictView{}
+	for _, one := range apptest.Get[conflict.ConflictReview](t, p, "/conflicts").Conflicts {
 		if one.Record.ID == id.String() {
 			found[one.Field] = one
 		}

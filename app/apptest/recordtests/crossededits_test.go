@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func TestWhoeverErasedATextReviewsWhatCrossedTheErasure(t *testing.T) {
@@ -80,7 +80,7 @@ func TestAConfidentialNoteWaitsIfTheRestrictionWasLifted(t *testing.T) {
 			awaitSettled(t, ana, id, record.ID{})
 			reconnect(t, ana, ben)
 			waittest.For(t, "the start to be forwarded", func() (string, bool) {
-				return ben.Body(t, "/conflicts"), apptest.Get[site.ConflictReview](t, ben, "/conflicts").Total == 1
+				return ben.Body(t, "/conflicts"), apptest.Get[conflict.ConflictReview](t, ben, "/conflicts").Total == 1
 			})
 			reconnect(t, ana, ben)
 			card := onlyCard(t, ben)
@@ -90,7 +90,7 @@ func TestAConfidentialNoteWaitsIfTheRestrictionWasLifted(t *testing.T) {
 			for _, path := range []string{"/conflicts", "/tickets/" + id.String(), "/records/" + id.String() + "/history"} {
 				apptest.AssertOmits(t, outsider.Body(t, path), confidentialWord)
 			}
-			settleAll(t, ben, "settled", site.SettlementRequest{Choice: choice, Edit: card.Edit})
+			settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: choice, Edit: card.Edit})
 			reuniteWithoutConflict(t, ana, ben)
 			state := ana.Record(t, id.String())
 			isApplied := len(notesOf(state)) == 1 && len(state.Files("")) == 1 && state.Text("status") == "on_hold"
@@ -111,7 +111,7 @@ func TestALiftingWaitsIfItMissedAConfidentialNote(t *testing.T) {
 	if traces := tracesOf(t, ana, confidentialWord, id); len(traces) > 0 {
 		t.Fatalf("the note is in %v", traces)
 	}
-	settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
+	settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
 	awaitSettled(t, ana, id, record.ID{})
 }
 
@@ -139,7 +139,7 @@ func TestMergedEditsDoNotReverseAPeriod(t *testing.T) {
 			if state.Time(fields[1]).Before(state.Time(fields[0])) || card.Options.Apply || len(card.Options.Form) != 2 {
 				t.Fatalf("%s: the card offers %+v", fields[late], card.Options)
 			}
-			request := site.SettlementRequest{Choice: "apply", Edit: card.Edit}
+			request := conflict.SettlementRequest{Choice: "apply", Edit: card.Edit}
 			request.Values = apptest.Fields{fields[0]: at(14), fields[1]: at(10)}
 			settleAll(t, ana, "refused", request)
 			request.Values[fields[1]] = at(15)

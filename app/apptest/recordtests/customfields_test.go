@@ -26,7 +26,7 @@ func TestCustomFieldBehavesLikeBuiltInField(t *testing.T) {
 	)
 	define := func(text string) {
 		t.Helper()
-		edited, err := p.Services().Config.Edit(t.Context(), "fields/incident.yaml", text, p.DraftCommit(t, "fields/incident.yaml"))
+		edited, err := p.Parts().Config.Edit(t.Context(), "fields/incident.yaml", text, p.DraftCommit(t, "fields/incident.yaml"))
 		if err != nil || len(edited.Problems)+len(edited.Notices) > 0 {
 			t.Fatal(err, edited)
 		}
@@ -81,7 +81,7 @@ func TestTemplatesOfAnyKind(t *testing.T) {
 	p := apptest.New(t)
 	const file = "templates/kinds/vpn.yaml"
 	text := "label: VPN again\nkind: problem\nfields:\n  title: VPN drops\n  impact: \"2\"\n"
-	if edited, err := p.Services().Config.Edit(t.Context(), file, text, ""); err != nil || len(edited.Problems)+len(edited.Notices) > 0 {
+	if edited, err := p.Parts().Config.Edit(t.Context(), file, text, ""); err != nil || len(edited.Problems)+len(edited.Notices) > 0 {
 		t.Fatal(err, edited)
 	}
 	p.Publish(t)

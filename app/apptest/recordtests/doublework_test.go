@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // twoDesktops is an office in which Ben and Cem may edit everything. Ana's device is the node.
@@ -105,16 +106,16 @@ func (o *twoDesktops) declare(a *apptest.App, incident string) string {
 }
 
 // expect checks that every device has count findings and no other conflicts, and that they are Ben's and Cem's.
-func (o *twoDesktops) expect(count int) []site.DoubleWork {
+func (o *twoDesktops) expect(count int) []conflict.DoubleWork {
 	o.Helper()
 	o.sync()
 	for a, own := range map[*apptest.App]int{o.ana: 0, o.ben: count, o.cem: count} {
-		mine := apptest.Get[site.ConflictReview](o.T, a, "/conflicts?mine=true")
+		mine := apptest.Get[conflict.ConflictReview](o.T, a, "/conflicts?mine=true")
 		if len(mine.DoubleWork) != own || mine.Total != own || apptest.Get[site.SyncStatus](o.T, a, "/sync").Decisions != count {
 			o.Fatalf("want %d findings, %d of them the reader's own: %s", count, own, a.Body(o.T, "/conflicts"))
 		}
 	}
-	return apptest.Get[site.DoubleWorkList](o.T, o.ana, "/double-work").DoubleWork
+	return apptest.Get[conflict.DoubleWorkList](o.T, o.ana, "/double-work").DoubleWork
 }
 
 // doubleWorkCase is what Ben (turn 0) and Cem (turn 1) do, and how Ana corrects it.
@@ -223,7 +224,7 @@ func TestDoubleWorkIsFlaggedToBothPeople(t *testing.T) {
 			o := newTwoDesktops(t)
 			o.apart(o.cem, prepare(o).work)
 			path := "/double-work/" + o.expect(1)[0].ID + "/accept"
-			apptest.Post[site.DoubleWorkList](t, o.ben, path, nil)
+			apptest.Post[conflict.DoubleWorkList](t, o.ben, path, nil)
 			o.expect(0)
 			o.cem.AssertRefused(t, path, nil, "has been resolved")
 		})
@@ -295,7 +296,7 @@ func TestDoubleWorkOfRenewalsWithDifferentPricesIsOneConflict(t *testing.T) {
 	id := o.contract()
 	o.apart(o.cem, func(a *apptest.App, turn int) { o.set(a, o.renew(a, id), "price", 1100+turn) })
 	for _, a := range []*apptest.App{o.ben, o.cem} {
-		if mine := apptest.Get[site.ConflictReview](t, a, "/conflicts?mine=true"); mine.Total != 1 || len(mine.Conflicts) != 1 {
+		if mine := apptest.Get[conflict.ConflictReview](t, a, "/conflicts?mine=true"); mine.Total != 1 || len(mine.Conflicts) != 1 {
 			t.Errorf("want one conflict of the price: %s", a.Body(t, "/conflicts"))
 		}
 	}
@@ -313,12 +314,12 @@ func TestDoubleWorkHidesRestrictedRecords(t *testing.T) {
 		tickets[turn] = o.incident(a, fields)
 	})
 	o.ben.WaitForText(t, "/double-work", tickets[0])
-	path := "/double-work/" + apptest.Get[site.DoubleWorkList](t, o.ben, "/double-work").DoubleWork[0].ID + "/accept"
+	path := "/double-work/" + apptest.Get[conflict.DoubleWorkList](t, o.ben, "/double-work").DoubleWork[0].ID + "/accept"
 	for _, outsider := range []*apptest.App{o.ana, o.cem} {
 		apptest.AssertOmits(t, outsider.Body(t, "/conflicts"), tickets[:]...)
 		outsider.AssertRefused(t, path, nil, "has been resolved")
 	}
-	apptest.Post[site.DoubleWorkList](t, o.ben, path, nil)
+	apptest.Post[conflict.DoubleWorkList](t, o.ben, path, nil)
 	o.expect(0)
 	if marks := o.cem.Record(t, tickets[1]).Texts(trait.FieldIntendedWork); len(marks) > 0 {
 		t.Errorf("the open ticket hints at the restricted one: %v", marks)
@@ -365,7 +366,7 @@ func TestDoubleWorkOfTwoPhonesIsFlagged(t *testing.T) {
 	o.expect(1)
 	o.ana.OnPhone(o.ben.Actor().Person.String()).WaitForText(t, "/phone/data/jobs", "The last stock")
 	waittest.True(t, "the flag to name the job", func() bool {
-		found := apptest.PhoneData[site.DoubleWorkList](t, o.ana.OnPhone(o.ben.Actor().Person.String()), "jobs").DoubleWork
+		found := apptest.PhoneData[conflict.DoubleWorkList](t, o.ana.OnPhone(o.ben.Actor().Person.String()), "jobs").DoubleWork
 		return len(found) == 1 && len(found[0].Records) == 2 && found[0].Records[1].Kind == "incident"
 	})
 	apptest.AssertOmits(t, o.ana.OnPhone(o.ana.Actor().Person.String()).Body(t, "/phone/data/jobs"), "doubleWork")

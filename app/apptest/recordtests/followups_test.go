@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func TestAVisitThatWasPlannedAndMovedOfflineEndsAtItsLastTime(t *testing.T) {
@@ -26,7 +26,7 @@ func TestAVisitThatWasPlannedAndMovedOfflineEndsAtItsLastTime(t *testing.T) {
 			plan(ben, 9)
 			plan(ben, 18)
 			if reconnect(t, ana, ben); anasHour != 9 {
-				settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
+				settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
 			}
 			reuniteWithoutConflict(t, ana, ben)
 			if start := ana.Record(t, id).Time("visit_start").UTC(); start.Hour() != 18 {

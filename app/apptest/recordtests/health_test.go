@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // runHealthRounds runs as many rounds of a device's health monitor as fit into a length of time. It does not move the clock.
@@ -101,8 +101,8 @@ func TestHealthReportsAFailingBackupSchedule(t *testing.T) {
 	p, folder := apptest.New(t, apptest.Frozen()), t.TempDir()
 	apptest.Post[any](t, p, "/sync/recovery-key", apptest.Fields{})
 	token, metrics := createMetricsToken(t, p), healthmonitor.MetricsHandler(p.Health)
-	apptest.Call[any](t, p, http.MethodPut, "/backups/schedule", site.BackupScheduleRequest{
-		Schedule: site.BackupSchedule{Target: site.BackupTarget{Location: folder}, At: "02:00", EveryHours: 24},
+	apptest.Call[any](t, p, http.MethodPut, "/backups/schedule", operations.BackupScheduleRequest{
+		Schedule: operations.BackupSchedule{Target: operations.BackupTarget{Location: folder}, At: "02:00", EveryHours: 24},
 	})
 	if err := os.RemoveAll(folder); err != nil {
 		t.Fatal(err)

@@ -20,13 +20,13 @@ import (
 	"holdfast/backend/itsm/connection/connectiontest"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/scheduler"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 func TestAnAdministratorSeesAndRunsEveryJob(t *testing.T) {
 	a := apptest.New(t)
-	for _, job := range apptest.Get[site.BackgroundJobs](t, a, "/background-jobs").Jobs {
-		waittest.For(t, "a successful run", func() (site.BackgroundJob, bool) {
+	for _, job := range apptest.Get[operations.BackgroundJobs](t, a, "/background-jobs").Jobs {
+		waittest.For(t, "a successful run", func() (operations.BackgroundJob, bool) {
 			ran := runJob(t, a, job.Name)
 			return ran, ran.Label.String() != "" && !ran.LastRun.IsZero() && ran.Cause == nil
 		})
@@ -40,15 +40,15 @@ func TestAnAdministratorSeesAndRunsEveryJob(t *testing.T) {
 	}
 }
 
-func runJob(t *testing.T, a *apptest.App, name string) site.BackgroundJob {
-	jobs := apptest.Post[site.BackgroundJobs](t, a, "/background-jobs/"+name+"/run", nil).Jobs
-	return jobs[slices.IndexFunc(jobs, func(job site.BackgroundJob) bool { return job.Name == name })]
+func runJob(t *testing.T, a *apptest.App, name string) operations.BackgroundJob {
+	jobs := apptest.Post[operations.BackgroundJobs](t, a, "/background-jobs/"+name+"/run", nil).Jobs
+	return jobs[slices.IndexFunc(jobs, func(job operations.BackgroundJob) bool { return job.Name == name })]
 }
 
 // failingJobs returns the sentences of a device's health checks by the name of the job.
 func failingJobs(t *testing.T, a *apptest.App) map[string]string {
 	failing := map[string]string{}
-	for _, check := range apptest.Get[site.ClusterHealth](t, a, "/sync/care").Checks {
+	for _, check := range apptest.Get[operations.ClusterHealth](t, a, "/sync/care").Checks {
 		if check.Name == "background_job" {
 			failing[check.About] = check.Sentence.String()
 		}
@@ -85,10 +85,10 @@ func TestHealthNamesEveryJobThatKeepsFailing(t *testing.T) {
 	defer folder.Close()
 	leader.WatchInventories(folder)
 	apptest.Post[any](t, leader, "/sync/recovery-key", apptest.Fields{})
-	apptest.Call[any](t, leader, http.MethodPut, "/backups/schedule", site.BackupScheduleRequest{
-		Schedule: site.BackupSchedule{Target: site.BackupTarget{Location: t.TempDir()}, At: "02:00", EveryHours: 24},
+	apptest.Call[any](t, leader, http.MethodPut, "/backups/schedule", operations.BackupScheduleRequest{
+		Schedule: operations.BackupSchedule{Target: operations.BackupTarget{Location: t.TempDir()}, At: "02:00", EveryHours: 24},
 	})
-	jobs := leader.Services().Scheduler
+	jobs := leader.Parts().Scheduler
 	registered := waittest.For(t, "the leader's jobs", func() ([]scheduler.Result, bool) {
 		all := jobs.Results()
 		return all, len(all) >= 40
@@ -96,7 +96,7 @@ func TestHealthNamesEveryJobThatKeepsFailing(t *testing.T) {
 	const cause = "The folder Payroll is full."
 	for _, job := range registered {
 		jobs.SetFault(job.Name, fault.New(fault.DiskFull, "test", i18n.Verbatim(cause)))
-		waittest.For(t, "Health to name "+job.Name, func() (site.BackgroundJob, bool) {
+		waittest.For(t, "Health to name "+job.Name, func() (operations.BackgroundJob, bool) {
 			ran := runJob(t, leader, job.Name)
 			isNamed := strings.Contains(failingJobs(t, leader)[job.Name], job.Label.String())
 			return ran, isNamed && ran.Cause != nil && ran.Cause.String() == cause
@@ -106,17 +106,21 @@ func TestHealthNamesEveryJobThatKeepsFailing(t *testing.T) {
 		t.Error("scripts would take a failing job for a fault of the device")
 	}
 	onLaptop := awaitFailingJobs(t, leader, laptop, len(registered))
-	listed := apptest.Get[site.BackgroundJobs](t, laptop, "/background-jobs").Jobs
+	listed := apptest.Get[operations.BackgroundJobs](t, laptop, "/background-jobs").Jobs
 	for _, job := range registered {
 		apptest.AssertContains(t, onLaptop[job.Name], job.Label.String())
-		shown := listed[slices.IndexFunc(listed, func(other site.BackgroundJob) bool { return other.Name == job.Name && other.Node != "" })]
+		shown := listed[slices.IndexFunc(listed, func(other operations.BackgroundJob) bool {
+			return other.Name == job.Name && other.Node != ""
+		})]
 		if shown.Cause == nil || (shown.Cause.String() == cause) != job.SharesCause {
 			t.Errorf("the laptop gives %v as the cause for %s", shown.Cause, job.Name)
 		}
 		jobs.SetFault(job.Name, nil)
 		waittest.True(t, "a successful retry of "+job.Name, func() bool {
-			after := apptest.Post[site.BackgroundJobs](t, laptop, "/background-jobs/"+job.Name+"/run?node="+shown.Node, nil).Jobs
-			return !slices.ContainsFunc(after, func(other site.BackgroundJob) bool { return other.Name == job.Name && other.Cause != nil })
+			after := apptest.Post[operations.BackgroundJobs](t, laptop, "/background-jobs/"+job.Name+"/run?node="+shown.Node, nil).Jobs
+			return !slices.ContainsFunc(after, func(other operations.BackgroundJob) bool {
+				return other.Name == job.Name && other.Cause != nil
+			})
 		})
 	}
 	awaitFailingJobs(t, leader, laptop, 0)
@@ -147,7 +151,7 @@ func TestANodeRetriesAJobOnlyForAnAdministratorOfTheAskingDevice(t *testing.T) {
 
 func TestOneFailedRunIsListedButFailsNoHealthCheck(t *testing.T) {
 	a := apptest.New(t)
-	a.Services().Scheduler.SetFault("database-check", errors.New("interrupted"))
+	a.Parts().Scheduler.SetFault("database-check", errors.New("interrupted"))
 	for _, want := range []bool{false, true} {
 		if ran := runJob(t, a, "database-check"); ran.Cause == nil || (failingJobs(t, a)["database-check"] != "") != want {
 			t.Errorf("the job is %+v, and Health names %v", ran, failingJobs(t, a))

@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func holdBecause(reason string) apptest.Fields {
@@ -50,7 +51,7 @@ func TestACardOutlastsTheErasureOfItsTexts(t *testing.T) {
 				apptest.AssertContains(t, device.Body(t, "/conflicts"), record.Removed)
 				apptest.AssertOmits(t, device.Body(t, "/conflicts"), foldertest.Marker)
 			}
-			request := site.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit}
+			request := conflict.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit}
 			if texts["reason"] != "Part ordered" {
 				request.Values = apptest.Fields{"hold_reason": "Part ordered"}
 			}
@@ -81,7 +82,7 @@ func TestAnErasedTextLeavesTheTransitionThatRepeatsIt(t *testing.T) {
 		apptest.AssertContains(t, device.Body(t, "/tickets/"+id), "has expired")
 	}
 	values := apptest.Fields{"hold_reason": "Expired"}
-	settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit, Values: values})
+	settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit, Values: values})
 	reuniteWithoutConflict(t, ana, ben)
 	ana.WaitForField(t, id, "hold_reason", "Expired")
 	ben.GoOffline(t)

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 func TestLetterheadsDoNotShareTheirAddressLines(t *testing.T) {
@@ -15,7 +16,7 @@ func TestLetterheadsDoNotShareTheirAddressLines(t *testing.T) {
 	linesWith := func(code, address string) []string {
 		p.Create(t, "site", apptest.Fields{"title": code, "code": code, "address": address})
 		p.Settle(t)
-		letterhead, err := p.Services().Letterhead("Report", code, site.Localizer{Location: time.UTC})
+		letterhead, err := print.For(p.Services()).Letterhead("Report", code, site.Localizer{Location: time.UTC})
 		if err != nil {
 			t.Fatal(err)
 		}

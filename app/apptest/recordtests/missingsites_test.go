@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/format/pdf/pdftest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/web"
 )
 
@@ -66,9 +67,9 @@ func TestAResultThatLacksASiteSaysSo(t *testing.T) {
 		}
 	}
 
-	request := site.DeviceSitesRequest{Site: "LYO", Sites: []string{"OSL"}}
+	request := operations.DeviceSitesRequest{Site: "LYO", Sites: []string{"OSL"}}
 	other := node.AddDesktop(t, "Cem")
-	if err := node.Services().Sync.SetSites(t.Context(), other.Services().Device.String(), request); err != nil {
+	if err := node.Parts().Cluster.SetSites(t.Context(), other.Services().Device.String(), request); err != nil {
 		t.Fatal(err)
 	}
 	waittest.True(t, "the warning to end", func() bool {

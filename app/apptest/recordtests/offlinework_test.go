@@ -11,8 +11,10 @@ import (
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // goApart returns a leader and an offline laptop that both have an incident.
@@ -34,7 +36,7 @@ func reuniteWithoutConflict(t *testing.T, ana, ben *apptest.App) {
 	ben.WaitCommitted(t)
 	ana.Settle(t)
 	ben.CatchUpWith(t, ana)
-	if review := apptest.Get[site.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
 		t.Errorf("there are conflicts: %+v", review)
 	}
 }
@@ -123,7 +125,7 @@ func TestTheSameRowsImportedOnTwoLaptopsExistOnce(t *testing.T) {
 			"Number,Title,Description,Requester\nT-1,No tone,Since Monday,Eva Holt\n",
 		} {
 			id := device.PlanImport(t, file).ID
-			apptest.Post[site.Import](t, device, "/imports/"+id+"/run", nil)
+			apptest.Post[imports.Import](t, device, "/imports/"+id+"/run", nil)
 			device.WaitForText(t, "/imports/"+id, `"state":"done"`)
 		}
 	}
@@ -150,7 +152,7 @@ func TestApplyingADecisionKeepsAllItsValuesAndLaterCorrections(t *testing.T) {
 	ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Do not touch"}})
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := apptest.Get[site.ConflictReview](t, ben, "/conflicts").Parked
+	parked := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts").Parked
 	if len(parked) != 1 || !parked[0].Decision.CanApply || ana.Record(t, id).Text("cancel_reason") != "" {
 		t.Fatalf("the conflicts are %+v", parked)
 	}

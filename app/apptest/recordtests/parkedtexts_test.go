@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // resolveWithReplyAndFiles resolves with a reply that lists one file and brings another. It returns the reply's id.
@@ -51,7 +52,7 @@ func TestTheNotesOfAParkedEditAreErasedWithTheirOriginals(t *testing.T) {
 	ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Do not touch"}})
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := apptest.Get[site.ConflictReview](t, ben, "/conflicts").Parked
+	parked := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts").Parked
 	apptest.Post[site.Ref](t, ben, "/sync/retry", apptest.Fields{"edit": parked[0].Edit})
 	reuniteWithoutConflict(t, ana, ben)
 	if files := entryfile.Of(ana.Record(t, id)).Files(reply); len(files) != 2 {
@@ -128,7 +129,7 @@ func TestAReplyThatIsAlsoTheResolutionIsKeptInOneNote(t *testing.T) {
 		ana, ben, id := parkResolution(t, text, text)
 		card := onlyCard(t, ben)
 		withoutReply := map[string]string{card.Options.Replies[0].Item: ""}
-		settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: card.Edit, Replies: withoutReply})
+		settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: card.Edit, Replies: withoutReply})
 		reuniteWithoutConflict(t, ana, ben)
 		eraseAndCommit(t, ana, id, "resolution_text", record.ID{})
 		awaitMarkerErased(t, ana, ben, id)
@@ -138,7 +139,7 @@ func TestAReplyThatIsAlsoTheResolutionIsKeptInOneNote(t *testing.T) {
 func TestARetryThatIsParkedAgainAddsNoNoteAndIsErasedWithTheFirst(t *testing.T) {
 	ana, ben, id := parkResolution(t, "It works again", "Use "+foldertest.Marker)
 	ben.GoOffline(t)
-	settleAll(t, ben, "settled", site.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
+	settleAll(t, ben, "settled", conflict.SettlementRequest{Choice: "apply", Edit: onlyCard(t, ben).Edit})
 	ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Duplicate"}})
 	reconnect(t, ana, ben)
 	notes := ana.Record(t, id).Fields["notes"].Items
@@ -160,7 +161,7 @@ func TestAParkedReplyAndItsFileAreOneCard(t *testing.T) {
 			if !card.Options.Apply || len(card.Files) == 0 || len(card.Options.Replies) != 1 {
 				t.Fatalf("the card has the files %+v and offers %+v", card.Files, card.Options)
 			}
-			request, resolution := site.SettlementRequest{Choice: choice, Edit: card.Edit}, "It is solved"
+			request, resolution := conflict.SettlementRequest{Choice: choice, Edit: card.Edit}, "It is solved"
 			if choice == "edit" {
 				resolution = "Replaced"
 				request.Choice, request.Values = "apply", apptest.Fields{"resolution_text": resolution}

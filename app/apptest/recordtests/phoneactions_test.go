@@ -9,10 +9,12 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // clockErrors are those of a correct phone, and of one that is a year ahead or behind.
@@ -78,7 +80,7 @@ func TestARepeatedActionCountsOnce(t *testing.T) {
 	s.Clock.Advance(time.Hour)
 	restarted := s.OpenFolder(t, s.Folder)
 	for _, action := range actions {
-		if got := phoneAt(restarted, s.tom).Send(t, action); got.State != site.PhoneCommitted {
+		if got := phoneAt(restarted, s.tom).Send(t, action); got.State != phone.Committed {
 			t.Errorf("after the restart: %+v", got)
 		}
 	}
@@ -119,11 +121,11 @@ func TestAnActionFollowsWhatItsAuthorSaw(t *testing.T) {
 
 func TestAPhoneConflictsWithColleaguesButNotWithItself(t *testing.T) {
 	s := newPhoneSite(t)
-	saw := map[string]site.SeenValue{"title": s.saw(t, "title"), "description": s.saw(t, "description")}
+	saw := map[string]phone.SeenValue{"title": s.saw(t, "title"), "description": s.saw(t, "description")}
 	set := func(field, value string) apptest.PhoneAction {
 		s.Clock.Advance(time.Minute)
-		action := s.phone.Do(t, "set", s.incident, site.PhoneSetInput{Field: field, Value: value, Saw: saw[field]})
-		saw[field] = site.SeenValue{Value: value, Seen: saw[field].Seen}
+		action := s.phone.Do(t, "set", s.incident, phone.PhoneSetInput{Field: field, Value: value, Saw: saw[field]})
+		saw[field] = phone.SeenValue{Value: value, Seen: saw[field].Seen}
 		return action
 	}
 	assertValues := func(field string, want ...string) {
@@ -160,23 +162,23 @@ func TestAStaleTransitionIsParkedAndKeepsItsText(t *testing.T) {
 	resolution := s.resolution(t)
 	s.CommitEdit(t, s.incident, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "duplicate"}})
 	for range 2 {
-		apptest.AssertContains(t, s.phone.Send(t, resolution).State, site.PhoneParked)
+		apptest.AssertContains(t, s.phone.Send(t, resolution).State, phone.Parked)
 		apptest.AssertContains(t, s.phone.Request(t, http.MethodPost, resolution.Path(), resolution).Body.String(), "“Cancelled”")
 	}
 	s.RequireStatus(t, s.incident, "cancelled")
-	parked := apptest.Get[site.RecordDetail](t, s.App, "/records/"+s.incident).Parked
+	parked := apptest.Get[api.RecordDetail](t, s.App, "/records/"+s.incident).Parked
 	if len(parked) != 1 || !parked[0].Kept {
 		t.Fatalf("parked: %+v", parked)
 	}
 	s.CommitEdit(t, s.incident, apptest.Fields{"op": "settle", "edit": parked[0].Edit})
-	if got, notes := s.phone.Send(t, resolution), committedNotes(t, s.App, s.incident); got.State != site.PhoneParked || len(notes) != 1 {
+	if got, notes := s.phone.Send(t, resolution), committedNotes(t, s.App, s.incident); got.State != phone.Parked || len(notes) != 1 {
 		t.Errorf("after the review: %+v with the notes %q", got, notes)
 	}
 }
 
 func TestAnActionNeedsTodaysPermissionsAndAnOpenedField(t *testing.T) {
 	s := newPhoneSite(t)
-	closedField := s.phone.NewAction("set", s.incident, site.PhoneSetInput{Field: "assignee"})
+	closedField := s.phone.NewAction("set", s.incident, phone.PhoneSetInput{Field: "assignee"})
 	s.phone.AssertRefused(t, closedField.Path(), closedField, "not available in the phone app")
 	resolution := s.resolution(t)
 	s.Clock.Advance(time.Hour)
@@ -192,26 +194,26 @@ func TestAnActionThatTwoNodesAcceptCountsOnce(t *testing.T) {
 	supply, incident := first.Create(t, "supply", apptest.Fields{"title": "Toner"}), uuid.NewString()
 	first.Settle(t)
 	second.CatchUpWith(t, first)
-	phone := phoneAt(first, tom)
+	handset := phoneAt(first, tom)
 	actions := []apptest.PhoneAction{
-		phone.NewAction("report", incident, sampleInput{Text: "Printer jams"}),
-		phone.NewAction("note", incident, sampleInput{Text: "Seen"}),
+		handset.NewAction("report", incident, sampleInput{Text: "Printer jams"}),
+		handset.NewAction("note", incident, sampleInput{Text: "Seen"}),
 	}
 	for _, wrongBy := range clockErrors {
-		action := phone.NewAction("restock", supply, sampleInput{})
+		action := handset.NewAction("restock", supply, sampleInput{})
 		action.At = action.At.Add(wrongBy)
 		actions = append(actions, action)
 	}
 	second.GoOffline(t)
 	for _, action := range actions {
-		if got := apptest.Post[site.PhoneActionResult](
+		if got := apptest.Post[phone.PhoneActionResult](
 			t, phoneAt(second, tom).App, action.Path(), action,
-		); got.State != site.PhoneTentative {
+		); got.State != phone.Tentative {
 			t.Fatalf("at a paused node: %+v", got)
 		}
 	}
 	for _, action := range actions {
-		apptest.Post[site.PhoneActionResult](t, phone.App, action.Path(), action)
+		apptest.Post[phone.PhoneActionResult](t, handset.App, action.Path(), action)
 	}
 	if got := first.Record(t, incident).Created.Edit.Device; got != first.Services().Device {
 		t.Fatal("the nodes were not separated")
@@ -221,7 +223,7 @@ func TestAnActionThatTwoNodesAcceptCountsOnce(t *testing.T) {
 	first.CatchUpWith(t, second)
 	for _, node := range []*apptest.App{first, second} {
 		for _, action := range actions {
-			if got := phoneAt(node, tom).Send(t, action); got.State != site.PhoneCommitted {
+			if got := phoneAt(node, tom).Send(t, action); got.State != phone.Committed {
 				t.Errorf("%s: %+v", action.Name, got)
 			}
 		}

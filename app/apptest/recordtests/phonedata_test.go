@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 	"holdfast/backend/web"
 )
 
@@ -87,15 +88,15 @@ func TestAPhoneGetsOnlyPicturesAndLargeOnesScaled(t *testing.T) {
 
 func TestAPhoneSeesRestrictedRecordsOnlyByPolicy(t *testing.T) {
 	s := newReadersSite(t)
-	id, phone := s.member.CreateIncident(t, apptest.Fields{"title": plantedText}), phoneAt(s.App, s.hanna)
+	id, handset := s.member.CreateIncident(t, apptest.Fields{"title": plantedText}), phoneAt(s.App, s.hanna)
 	picture := "/phone/pictures/" + id + "/" + s.member.AttachItem(t, id, "shot.png", "image/png", apptest.PNG(t))
-	earlier := phone.Do(t, "note", id, sampleInput{Text: "Before"})
-	apptest.AssertContains(t, phone.Body(t, "/phone/data/incidents"), marker)
+	earlier := handset.Do(t, "note", id, sampleInput{Text: "Before"})
+	apptest.AssertContains(t, handset.Body(t, "/phone/data/incidents"), marker)
 	s.member.Set(t, id, record.FieldRestrictedTo, s.team)
-	apptest.AssertOmits(t, phone.Body(t, "/phone/data/incidents")+phone.Body(t, picture), marker, "PNG")
-	apptest.AssertContains(t, phone.Send(t, earlier).State, site.PhoneCommitted)
-	later := phone.NewAction("note", id, sampleInput{Text: "After"})
-	phone.AssertRefused(t, later.Path(), later, `"restricted"`)
+	apptest.AssertOmits(t, handset.Body(t, "/phone/data/incidents")+handset.Body(t, picture), marker, "PNG")
+	apptest.AssertContains(t, handset.Send(t, earlier).State, phone.Committed)
+	later := handset.NewAction("note", id, sampleInput{Text: "After"})
+	handset.AssertRefused(t, later.Path(), later, `"restricted"`)
 	for person, isMember := range map[string]bool{s.hanna: true, s.olga: false} {
 		allowed := s.OnPhoneAs(site.Principal{Person: uuid.MustParse(person), Scope: &site.Scope{Restricted: true}})
 		if status, _ := allowed.Fetch(t, picture); (status == http.StatusOK) != isMember {

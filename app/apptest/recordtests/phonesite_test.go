@@ -13,13 +13,14 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 	"holdfast/backend/web"
 )
 
 // sampleInput is the input of phoneModule's actions.
 type sampleInput struct {
-	Text string          `json:"text,omitempty"`
-	File *site.PhoneFile `json:"file,omitempty"`
+	Text string           `json:"text,omitempty"`
+	File *phone.PhoneFile `json:"file,omitempty"`
 }
 
 // phoneModule uses the phone API as an area does. Its actions do nothing to be idempotent.
@@ -31,27 +32,27 @@ var phoneModule = web.Module{
 			}
 			return refs, nil
 		})
-		for name, handle := range map[string]func(context.Context, *site.Services, site.PhoneAction, *sampleInput) error{
-			"note": func(ctx context.Context, v *site.Services, a site.PhoneAction, in *sampleInput) error {
+		for name, handle := range map[string]func(context.Context, *site.Services, phone.Action, *sampleInput) error{
+			"note": func(ctx context.Context, v *site.Services, a phone.Action, in *sampleInput) error {
 				_, err := v.Desk.AddComment(ctx, v.Actor, a.Record, "notes", in.Text, record.ID{})
 				return err
 			},
-			"reply": func(ctx context.Context, v *site.Services, a site.PhoneAction, in *sampleInput) error {
+			"reply": func(ctx context.Context, v *site.Services, a phone.Action, in *sampleInput) error {
 				_, err := v.Desk.AddComment(ctx, v.Actor, a.Record, "replies", in.Text, record.ID{})
 				return err
 			},
-			"restock": func(ctx context.Context, v *site.Services, a site.PhoneAction, _ *sampleInput) error {
+			"restock": func(ctx context.Context, v *site.Services, a phone.Action, _ *sampleInput) error {
 				_, err := v.Edit(ctx, a.Record, "edit", record.Mutation{Op: record.OpCount, Field: "quantity", Delta: 1})
 				return err
 			},
-			"report": func(ctx context.Context, v *site.Services, a site.PhoneAction, in *sampleInput) error {
+			"report": func(ctx context.Context, v *site.Services, a phone.Action, in *sampleInput) error {
 				_, err := v.Desk.Create(ctx, v.Actor, desk.Creation{ID: a.Record, Kind: "incident", Fields: map[string]record.Value{
 					"title": record.Text(in.Text), "caller": record.Ref(v.Actor.Person), "channel": record.Text("phone"),
 				}})
 				return err
 			},
-			"photo": func(ctx context.Context, v *site.Services, a site.PhoneAction, in *sampleInput) error {
-				return site.AttachFromPhone(ctx, v, a, *in.File, "", "")
+			"photo": func(ctx context.Context, v *site.Services, a phone.Action, in *sampleInput) error {
+				return phone.Attach(ctx, v, a, *in.File, "", "")
 			},
 		} {
 			web.HandlePhoneAction(router, name, name, handle)
@@ -98,9 +99,9 @@ func newPhoneSite(t *testing.T) phoneSite {
 }
 
 // saw returns what a phone would download of a text field of the incident now.
-func (s phoneSite) saw(t *testing.T, field string) site.SeenValue {
+func (s phoneSite) saw(t *testing.T, field string) phone.SeenValue {
 	state := s.CommittedRecord(t, s.incident)
-	saw := site.SeenValue{Value: state.Text(field)}
+	saw := phone.SeenValue{Value: state.Text(field)}
 	for _, edit := range state.SeenIn(field) {
 		saw.Seen = append(saw.Seen, edit.String())
 	}
@@ -110,7 +111,7 @@ func (s phoneSite) saw(t *testing.T, field string) site.SeenValue {
 // resolution returns the action that resolves the incident from its present status.
 func (s phoneSite) resolution(t *testing.T) apptest.PhoneAction {
 	saw := s.saw(t, "status")
-	return s.phone.NewAction("transition", s.incident, site.PhoneTransitionInput{
+	return s.phone.NewAction("transition", s.incident, phone.PhoneTransitionInput{
 		From: saw.Value.(string), To: "resolved", Seen: saw.Seen,
 		With: apptest.Fields{"resolution_code": "solved", "resolution_text": "New cable"},
 	})

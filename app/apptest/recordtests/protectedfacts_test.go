@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 const automationReview = "/config/automation-review"
@@ -28,7 +29,7 @@ func managedOffice(t *testing.T) (ana, manager, technician *apptest.App) {
 
 func awaitConfigurationOf(t *testing.T, follower, publisher *apptest.App) {
 	t.Helper()
-	commit := func(a *apptest.App) string { return apptest.Get[site.ConfigStatus](t, a, "/config").Commit }
+	commit := func(a *apptest.App) string { return apptest.Get[configedit.ConfigStatus](t, a, "/config").Commit }
 	waittest.Equal(t, "the configuration", commit(publisher), func() string { return commit(follower) })
 }
 
@@ -55,8 +56,8 @@ func TestAnOutsidersRuleLiftsNoRestrictionUntilAnAdministratorConfirmsIt(t *test
 		awaitConfigurationOf(t, ana, manager)
 	}
 	confirm := func(by *apptest.App) int {
-		item := waittest.Len(t, "listed rules", 1, func() []site.ReviewedAutomation {
-			return apptest.Get[site.AutomationReview](t, by, automationReview).Items
+		item := waittest.Len(t, "listed rules", 1, func() []configedit.ReviewedAutomation {
+			return apptest.Get[configedit.AutomationReview](t, by, automationReview).Items
 		})[0]
 		if !item.NeedsReview || item.Responsible.Title != "Ben" {
 			t.Errorf("the review lists %+v", item)
@@ -77,7 +78,7 @@ func TestAnOutsidersRuleLiftsNoRestrictionUntilAnAdministratorConfirmsIt(t *test
 			t.Fatalf("the publisher's confirmation gives %d and the administrator's %d", own, other)
 		}
 	}
-	key := apptest.Get[site.AutomationReview](t, ana, automationReview).Items[0].Key
+	key := apptest.Get[configedit.AutomationReview](t, ana, automationReview).Items[0].Key
 	apptest.Post[any](t, ana, automationReview, apptest.Fields{"key": key, "withdraw": true})
 	ana.Settle(t)
 	ana.Comment(t, id, "replies", "Almost done")
@@ -97,7 +98,7 @@ func TestARuleKeepsDoingOrdinaryWorkAfterItsPublisherHasLeft(t *testing.T) {
 	for _, fields := range []apptest.Fields{{}, {"restricted_to": hr}} {
 		if len(fields) > 0 {
 			apptest.AssertContains(t, failureOfRun(t, ana, ana.CreateIncident(t, fields), 1), "Only a member of its team")
-			key := apptest.Get[site.AutomationReview](t, ana, automationReview).Items[0].Key
+			key := apptest.Get[configedit.AutomationReview](t, ana, automationReview).Items[0].Key
 			apptest.Post[any](t, ana, automationReview, apptest.Fields{"key": key})
 			ana.Settle(t)
 		}
@@ -123,8 +124,8 @@ func TestAnOutsidersRuleLeavesRestrictedTicketsAloneUntilItIsConfirmed(t *testin
 	if replies := ana.Record(t, id).Fields["replies"].Items; len(replies) > 0 {
 		t.Errorf("the rule has written to the requester: %v", replies)
 	}
-	first := waittest.Len(t, "listed rules", 2, func() []site.ReviewedAutomation {
-		return apptest.Get[site.AutomationReview](t, ana, automationReview).Items
+	first := waittest.Len(t, "listed rules", 2, func() []configedit.ReviewedAutomation {
+		return apptest.Get[configedit.AutomationReview](t, ana, automationReview).Items
 	})[0]
 	if first.Label != "Dismiss" || !first.NeedsReview {
 		t.Fatalf("the review begins with %+v", first)
@@ -141,7 +142,7 @@ func TestAPublisherIsToldOfOtherPeoplesEditsInASharedDraft(t *testing.T) {
 	save := func(name, label string) {
 		inBrowser := site.WithPrincipal(t.Context(), site.Principal{Person: manager.Actor().Person})
 		rule := "label: " + label + "\nkinds: [request]\nwhen: [changed]\nif: {tags: [fast]}\nthen:\n  status: approved\n"
-		if _, err := ana.Services().Config.Edit(inBrowser, name, rule, ana.DraftCommit(t, name)); err != nil {
+		if _, err := ana.Parts().Config.Edit(inBrowser, name, rule, ana.DraftCommit(t, name)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -152,12 +153,12 @@ func TestAPublisherIsToldOfOtherPeoplesEditsInASharedDraft(t *testing.T) {
 			ana.AssertRefused(t, "/config/publish", request, "automation/fast.yaml (Ben)")
 		}
 	}
-	if got := apptest.Post[site.Publication](t, ana, "/config/publish", consent); got.State != "published" {
+	if got := apptest.Post[configedit.Publication](t, ana, "/config/publish", consent); got.State != "published" {
 		t.Errorf("the accepted publication is %s", got.State)
 	}
 	const deleted = "automation/other.yaml"
 	save(deleted, "Deleted again")
-	if _, err := ana.Services().Config.Edit(t.Context(), deleted, "", ana.DraftCommit(t, deleted)); err != nil {
+	if _, err := ana.Parts().Config.Edit(t.Context(), deleted, "", ana.DraftCommit(t, deleted)); err != nil {
 		t.Fatal(err)
 	}
 	ana.PublishFile(t, "runbooks/unrelated.md", "---\ntitle: Unrelated\n---\n\nText\n")
@@ -165,13 +166,13 @@ func TestAPublisherIsToldOfOtherPeoplesEditsInASharedDraft(t *testing.T) {
 
 func TestADraftDoesNotSeemToRemoveWhatOthersPublished(t *testing.T) {
 	ana, manager, _ := managedOffice(t)
-	if _, err := manager.Services().Config.Edit(t.Context(), "runbooks/own.md", "---\ntitle: Own\n---\n\nText\n", ""); err != nil {
+	if _, err := manager.Parts().Config.Edit(t.Context(), "runbooks/own.md", "---\ntitle: Own\n---\n\nText\n", ""); err != nil {
 		t.Fatal(err)
 	}
 	ana.PublishFile(t, "runbooks/other.md", "---\ntitle: Other\n---\n\nText\n")
 	awaitConfigurationOf(t, manager, ana)
 	diff, err := manager.Services().Config.Diff(t.Context(), "", "")
-	if changed := apptest.Get[site.ConfigStatus](t, manager, "/config").Draft.Changed; err != nil || len(diff) != 1 || changed != 1 {
+	if changed := apptest.Get[configedit.ConfigStatus](t, manager, "/config").Draft.Changed; err != nil || len(diff) != 1 || changed != 1 {
 		t.Errorf("the draft has %d changes: %+v, %v", changed, diff, err)
 	}
 }

@@ -45,7 +45,7 @@ func TestTheLeaderChecksPublications(t *testing.T) {
 	const ofHR = "categories:\n  - {category: security, team: HR}\n"
 	p.PublishFile(t, config.FileRestrictions, ofHR+"  - {category: web, team: Legal}\n")
 	p.Settle(t)
-	service, isService := p.Services().Config.(*configsync.Service)
+	service, isService := p.Parts().Config.(*configsync.Service)
 	if !isService {
 		t.Fatalf("the configuration is a %T", p.Services().Config)
 	}

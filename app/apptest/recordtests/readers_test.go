@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -289,7 +290,7 @@ func TestAPersonInABrowserActsWithTheirOwnRights(t *testing.T) {
 	for _, p := range []probe{
 		{method: http.MethodPut, path: rename, body: apptest.Fields{"name": "Front desk"}},
 		{method: http.MethodPost, path: "/sync/invites", body: apptest.Fields{"role": "desktop"}},
-		{method: http.MethodPost, path: "/imports", body: site.ImportRequest{Name: "a.csv", Size: 1, As: site.ImportAuto}},
+		{method: http.MethodPost, path: "/imports", body: imports.ImportRequest{Name: "a.csv", Size: 1, As: imports.ImportAuto}},
 		{method: http.MethodPut, path: "/config/file?path=access/exports.yaml", body: file},
 		{method: http.MethodPost, path: "/config/publish", body: apptest.Fields{"message": "Open the exports"}},
 	} {

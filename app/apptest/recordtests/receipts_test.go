@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func TestAReceiptStopsNamingAnAssetThatIsRestrictedLater(t *testing.T) {
@@ -27,9 +28,9 @@ func TestAReceiptStopsNamingAnAssetThatIsRestrictedLater(t *testing.T) {
 	})
 	waittest.True(t, "the parked check-out to follow the asset", func() bool {
 		isHidden := !strings.Contains(ben.Body(t, "/conflicts"), "nb-1")
-		return isHidden && len(apptest.Get[site.ConflictReview](t, ana, "/conflicts").Parked) == 1
+		return isHidden && len(apptest.Get[conflict.ConflictReview](t, ana, "/conflicts").Parked) == 1
 	})
-	edit := apptest.Get[site.ConflictReview](t, ana, "/conflicts").Parked[0].Edit
+	edit := apptest.Get[conflict.ConflictReview](t, ana, "/conflicts").Parked[0].Edit
 	apptest.Post[site.Ref](t, ana, "/sync/retry", apptest.Fields{"edit": edit})
 	if title := ana.Record(t, parked).Text("title"); title != number {
 		t.Errorf("the repeated check-out has the title %q", title)
@@ -48,9 +49,9 @@ func TestASignatureDoesNotMoveToACorrectedReceipt(t *testing.T) {
 			ben.CatchUpWith(t, ana)
 			ben.Settle(t)
 			by := map[string]*apptest.App{"user": ben, "lent_until": ana}[field]
-			item := site.SettlementRequest{Choice: "apply", Values: apptest.Fields{field: values[field]}}
-			item.Edit = apptest.Get[site.ConflictReview](t, ben, "/conflicts").Parked[0].Edit
-			apptest.Post[any](t, by, "/conflicts/settle", apptest.Fields{"items": []site.SettlementRequest{item}})
+			item := conflict.SettlementRequest{Choice: "apply", Values: apptest.Fields{field: values[field]}}
+			item.Edit = apptest.Get[conflict.ConflictReview](t, ben, "/conflicts").Parked[0].Edit
+			apptest.Post[any](t, by, "/conflicts/settle", apptest.Fields{"items": []conflict.SettlementRequest{item}})
 			reuniteWithoutConflict(t, ana, ben)
 			receipts := ana.Desk().Records().Find("receipt", nil)
 			if len(receipts) != 2 || len(attachment.Of(receipts[1])) > 0 || ana.Has(uuid.MustParse(signed)) {

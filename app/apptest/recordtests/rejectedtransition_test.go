@@ -4,8 +4,10 @@ import (
 	"net/http"
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func TestARejectedResolutionNamesTheChosenStatusInTheReadersLanguage(t *testing.T) {
@@ -18,7 +20,7 @@ func TestARejectedResolutionNamesTheChosenStatusInTheReadersLanguage(t *testing.
 	ben.CatchUpWith(t, ana)
 	ben.GoOffline(t)
 	ben.Resolve(t, id, service)
-	if edits := apptest.Get[site.PendingEdits](t, ben, "/sync/waiting").Edits; edits[len(edits)-1].Status != "Resolved" {
+	if edits := apptest.Get[conflict.PendingEdits](t, ben, "/sync/waiting").Edits; edits[len(edits)-1].Status != "Resolved" {
 		t.Errorf("the pending edits are %+v", edits)
 	}
 	ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "duplicate"}})
@@ -26,7 +28,7 @@ func TestARejectedResolutionNamesTheChosenStatusInTheReadersLanguage(t *testing.
 	ben.WaitCommitted(t)
 
 	const refusal = "The status is now “Cancelled”, so it cannot be changed to “Resolved”."
-	parked := apptest.Get[site.RecordDetail](t, ben, "/records/"+id).Parked
+	parked := apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked
 	if len(parked) != 1 || parked[0].Decision == nil || parked[0].Decision.CanApply {
 		t.Fatalf("the parked edits are %+v", parked)
 	}
@@ -34,7 +36,7 @@ func TestARejectedResolutionNamesTheChosenStatusInTheReadersLanguage(t *testing.
 		t, parked[0].Reason.Sentence.String()+parked[0].Options.Refusal.String(),
 		"You resolved this at ", "Ana set the status to “Cancelled”", "“duplicate”", refusal,
 	)
-	if review := apptest.Get[site.ConflictReview](t, ana, "/conflicts?mine=true"); len(review.Parked) != 1 {
+	if review := apptest.Get[conflict.ConflictReview](t, ana, "/conflicts?mine=true"); len(review.Parked) != 1 {
 		t.Errorf("Ana's conflicts are %+v", review)
 	}
 	ben.AssertRefused(t, "/sync/retry", apptest.Fields{"edit": parked[0].Edit}, refusal)

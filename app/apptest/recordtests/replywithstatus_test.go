@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // replyWithStatus sends a reply as "Send and set status" does, and returns its item id.
@@ -30,8 +31,8 @@ func TestAWaitingReplyIsEditedOrLeftOut(t *testing.T) {
 			t.Fatalf("the reply does not wait: %+v", card.Options)
 		}
 		apptest.AssertContains(t, card.Reason.Sentence.String(), "You put it on hold", "Ana put it on hold", "“Do not touch”")
-		settleAll(t, ben, "refused", site.SettlementRequest{Choice: "apply", Edit: card.Edit, Replies: map[string]string{id: text}})
-		settleAll(t, ben, "settled", site.SettlementRequest{
+		settleAll(t, ben, "refused", conflict.SettlementRequest{Choice: "apply", Edit: card.Edit, Replies: map[string]string{id: text}})
+		settleAll(t, ben, "settled", conflict.SettlementRequest{
 			Choice: "apply", Edit: card.Edit, Replies: map[string]string{item: text}, Values: apptest.Fields{"hold_reason": "Part ordered"},
 		})
 		reuniteWithoutConflict(t, ana, ben)

@@ -36,11 +36,11 @@ func (o *backedUpOffice) backUp(t *testing.T) {
 	t.Helper()
 	o.ben.WaitCommitted(t)
 	var err error
-	if o.key, err = o.node.Services().Sync.RecoveryKey(t.Context(), false); err != nil {
+	if o.key, err = o.node.Parts().Cluster.RecoveryKey(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}
 	o.file = filepath.Join(t.TempDir(), "backup.age")
-	if _, err := o.node.Services().Sync.Backup(t.Context(), o.file); err != nil {
+	if _, err := o.node.Parts().Cluster.Backup(t.Context(), o.file); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // restrictedOffice is an office in which only Ben belongs to the team HR. Ana's device is the node.
@@ -131,7 +132,7 @@ func TestADeviceThatLosesItsEntitlementErasesRestrictedRecords(t *testing.T) {
 			o.ben.GoOnline(t)
 		},
 		"the device loses the site": func(t *testing.T, o *restrictedOffice) {
-			err := o.ana.Services().Sync.SetSites(t.Context(), o.ben.Services().Device.String(), site.DeviceSitesRequest{Site: "LYO"})
+			err := o.ana.Parts().Cluster.SetSites(t.Context(), o.ben.Services().Device.String(), operations.DeviceSitesRequest{Site: "LYO"})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -173,7 +174,7 @@ func TestADeviceThatLosesItsEntitlementErasesRestrictedRecords(t *testing.T) {
 // Recovering on an outsider's desktop needs a confirmation. A member's laptop then brings the team's records back.
 func TestRecoveryOnADesktopWithoutRestrictedRecords(t *testing.T) {
 	o := newRestrictedOffice(t)
-	key, err := o.ana.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := o.ana.Parts().Cluster.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,6 +20,8 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/web"
 )
 
@@ -179,7 +181,7 @@ func TestPolicyRequiresAPINAndTheRecoveryKeyResetsIt(t *testing.T) {
 	if status := apptest.Get[api.LocalSignIn](t, p, "/sign-in"); status.Enabled || status.Required {
 		t.Fatalf("a new laptop asks for a sign-in: %+v", status)
 	}
-	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
+	key, err := p.Parts().Cluster.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -268,7 +270,7 @@ func TestColleagueWhoWasAddedOfflineIsTheAuthorOfTheirEdits(t *testing.T) {
 	cems.AssertRefused(t, "/records/"+ben+"/changes", apptest.EditBody(
 		apptest.Fields{"op": "add", "field": "roles", "value": "administrator"},
 	), "forbidden") // Ben has his own roles, not the owner's
-	cems.AssertRefused(t, "/sync/invites", site.InviteRequest{Role: "desktop", Hours: 1, Person: cem}, "Your roles do not allow")
+	cems.AssertRefused(t, "/sync/invites", operations.InviteRequest{Role: "desktop", Hours: 1, Person: cem}, "Your roles do not allow")
 	if cems.Desk().Decider().Ready(cems.Store(), cems.Store().PendingOf(uuid.MustParse(id))[0]) {
 		t.Error("the leader would decide Ben's edit before the one that adds him")
 	}
@@ -340,10 +342,10 @@ func TestAnOvertakenPublicationIsResubmittedInItsAuthorsName(t *testing.T) {
 	computer.GoOffline(t)
 	const file, rule = "automation/tag.yaml", "label: Tag\nwhen: [created]\nif: {title: [printer]}\nthen:\n  tags: [print]\n"
 	asDora := site.WithPrincipal(t.Context(), site.Principal{Person: uuid.MustParse(dora)})
-	if _, err := computer.Services().Config.Edit(asDora, file, rule, ""); err != nil {
+	if _, err := computer.Parts().Config.Edit(asDora, file, rule, ""); err != nil {
 		t.Fatal(err)
 	}
-	apptest.Post[site.Publication](t, computer, "/config/publish", apptest.Fields{"message": "Tag printers"})
+	apptest.Post[configedit.Publication](t, computer, "/config/publish", apptest.Fields{"message": "Tag printers"})
 	ana.PublishFile(t, "runbooks/unrelated.md", "---\ntitle: Unrelated\n---\n\nText\n")
 	computer.GoOnline(t)
 	waittest.Equal(t, "the rule's publisher", dora, func() string {

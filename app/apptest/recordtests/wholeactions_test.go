@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // checkOutApart lets Ana and, offline, Ben hand out the same asset. It returns the asset and Ben's receipt.
@@ -48,7 +49,7 @@ func TestASecondCheckOutWaitsWithItsReceiptAndSignature(t *testing.T) {
 			ben.Attach(t, receipt, "signature.png", "image/png", apptest.PNG(t))
 			ben.GoOnline(t)
 			ben.Settle(t)
-			review := apptest.Get[site.ConflictReview](t, ben, "/conflicts")
+			review := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts")
 			if ana.Has(uuid.MustParse(receipt)) || ana.Record(t, asset).Ref("user") != ana.Actor().Person || review.Total != 1 {
 				t.Fatalf("the check-out does not wait as one conflict: %+v", review)
 			}
@@ -140,7 +141,7 @@ func TestAParkedPartLeavesTheStockOnceWhoeverAppliesIt(t *testing.T) {
 	ben.CatchUpWith(t, ana)
 	ben.GoOffline(t)
 	for _, by := range []*apptest.App{ana, ben} {
-		settleAll(t, by, "settled", site.SettlementRequest{Choice: "apply", Edit: onlyCard(t, by).Edit})
+		settleAll(t, by, "settled", conflict.SettlementRequest{Choice: "apply", Edit: onlyCard(t, by).Edit})
 	}
 	reuniteWithoutConflict(t, ana, ben)
 	left, parts := ana.Record(t, toner).Fields["quantity"].Sum, ana.Record(t, job).Fields["parts"].Elements

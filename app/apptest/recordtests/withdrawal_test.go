@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
 )
@@ -36,7 +37,7 @@ func TestALaterReplyWaitsWithItsDecisionUntilItIsAppliedOrUndone(t *testing.T) {
 			ana.CommitEdit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Stop"}})
 			ben.GoOnline(t)
 			ben.WaitCommitted(t)
-			cards := apptest.Get[site.RecordDetail](t, ben, "/records/"+id).Parked
+			cards := apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked
 			if sent := ben.CommittedRecord(t, id).Fields["replies"].Items; len(cards) != 1 || len(sent) != 1 {
 				t.Fatalf("there are %d cards and %d replies, want one of each", len(cards), len(sent))
 			}

@@ -17,6 +17,8 @@ import (
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
+	"holdfast/backend/site/operations"
 )
 
 const (
@@ -117,7 +119,7 @@ func (o *outageDrill) createRecords(t *testing.T) {
 	o.a.edit(t, o.plan, site.MutationRequest{Op: "transition", To: "in_force"})
 
 	commit := publishFiles(t, o.a, map[string]func(string) string{"forms/token.yaml": func(string) string { return tokenForm }})
-	await(t, "B has the form", syncTimeout, func() bool { return get[site.ConfigStatus](t, o.b, "/config").Commit == commit })
+	await(t, "B has the form", syncTimeout, func() bool { return get[configedit.ConfigStatus](t, o.b, "/config").Commit == commit })
 }
 
 // createChannels starts a stand-in for every type of channel. Blaise is paged through all of them at once, and Ada by SMS.
@@ -307,7 +309,7 @@ func (o *outageDrill) checkOneTimeline(t *testing.T) {
 		t.Errorf("want the step done by Blaise, got %+v", event)
 	}
 	devices := get[api.Devices](t, o.nodes[0], "/sync/devices").Devices
-	if !slices.ContainsFunc(devices, func(d site.Device) bool {
+	if !slices.ContainsFunc(devices, func(d operations.Device) bool {
 		return d.Name == "Spare laptop" && !d.Provisional && d.AdmittedBy != nil && d.AdmittedBy.ID == o.a.person
 	}) {
 		t.Errorf("the spare laptop is not listed as admitted by Ada: %+v", devices)

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/app/api"
 	migrationservice "holdfast/backend/itsm/migration/service"
 	"holdfast/backend/remote/ticketapi/ticketapitest"
 	"holdfast/backend/site"
@@ -50,7 +51,7 @@ func TestAnAPIImportSurvivesTwoKills(t *testing.T) {
 	})
 	d := newDesktop("Ana", initSite(t, "LYO", "Ana"))
 	d.start(t)
-	id := mustRunJSON[site.RecordDetail](
+	id := mustRunJSON[api.RecordDetail](
 		t, "new", "api_import", "title=Old desk", "source_tool=servicenow", "url="+tool.URL, "client_id=holdfast", "import_mode=all",
 		"--data", d.folder,
 	).ID

@@ -11,6 +11,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/porttest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // TestYesterdaysBackupIsRestored follows the runbooks to back up a running node, lose every device except one desktop that is ahead of
@@ -36,7 +37,7 @@ func TestYesterdaysBackupIsRestored(t *testing.T) {
 		t.Error("a backup was overwritten")
 	}
 	await(t, "no scheduled backup is running", syncTimeout, func() bool {
-		return !get[site.BackupStatus](t, c.nodes[1], "/backups/schedule").Running
+		return !get[operations.BackupStatus](t, c.nodes[1], "/backups/schedule").Running
 	})
 	expectFailure(t, "invalid", "backup", "--data", c.nodes[1].folder, filepath.Dir(file))
 	expectFailure(t, "not_found", "backup", "--data", c.nodes[1].folder, filepath.Join(filepath.Dir(file), "no disk", "monday.age"))

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/porttest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // startSingleNodeCluster starts one node and two desktops of its site that are connected to it.
@@ -36,7 +37,7 @@ func TestWorkCrossesAnAirGap(t *testing.T) {
 		t.Fatalf("A ended with %d", code)
 	}
 	bundleFile := filepath.Join(t.TempDir(), "work.bundle")
-	out := mustRunJSON[site.BundleWriteResult](t, "bundle", "export", "--data", c.a.folder, bundleFile)
+	out := mustRunJSON[operations.BundleWriteResult](t, "bundle", "export", "--data", c.a.folder, bundleFile)
 	if len(out.Parts) != 1 || out.Readers != 2 || countPending(out.Spaces) != 2 {
 		t.Fatalf("A wrote %+v", out)
 	}
@@ -45,7 +46,7 @@ func TestWorkCrossesAnAirGap(t *testing.T) {
 		!strings.Contains(end.stderr, "already") {
 		t.Errorf("an existing file is not kept: %+v", end)
 	}
-	read := mustRunJSON[site.BundleReadResult](t, "bundle", "import", "--data", c.b.folder, bundleFile)
+	read := mustRunJSON[operations.BundleReadResult](t, "bundle", "import", "--data", c.b.folder, bundleFile)
 	if len(read.Bundles) != 1 || !read.Bundles[0].Changed || read.Bundles[0].Person == nil ||
 		read.Bundles[0].Person.Title != "Ada Lovelace" ||
 		read.Bundles[0].Device.Name != "Desktop A" {
@@ -66,11 +67,11 @@ func TestWorkCrossesAnAirGap(t *testing.T) {
 func (c *cluster) carryCommitsBack(t *testing.T, id string) {
 	t.Helper()
 	bundleFile := filepath.Join(t.TempDir(), "agreed [1].bundle")
-	out := mustRunJSON[site.BundleWriteResult](t, "bundle", "export", "--data", c.nodes[0].folder, "--for", "Desktop A", bundleFile)
+	out := mustRunJSON[operations.BundleWriteResult](t, "bundle", "export", "--data", c.nodes[0].folder, "--for", "Desktop A", bundleFile)
 	if countCommitted(out.Spaces) == 0 || countCommitted(out.Spaces) > 12 || countPending(out.Spaces) != 0 {
 		t.Errorf("the node wrote %+v: it should begin where A was", out.Spaces)
 	}
-	look := mustRunJSON[site.BundleReadResult](t, "bundle", "inspect", "--data", c.a.folder, bundleFile)
+	look := mustRunJSON[operations.BundleReadResult](t, "bundle", "inspect", "--data", c.a.folder, bundleFile)
 	if len(look.Bundles) != 1 || look.Bundles[0].Device.ID != c.deviceOf(t, c.nodes[0]) ||
 		countCommitted(look.Bundles[0].Spaces) != countCommitted(out.Spaces) {
 		t.Errorf("inspect says %+v", look)
@@ -166,7 +167,7 @@ func TestABundleInParts(t *testing.T) {
 		c.a.create(t, map[string]any{"title": fmt.Sprintf("Long report %d", i), "description": incompressibleText(i)})
 	}
 	folder := t.TempDir()
-	out := mustRunJSON[site.BundleWriteResult](
+	out := mustRunJSON[operations.BundleWriteResult](
 		t, "bundle", "export", "--data", c.a.folder, "--part-size", "4MiB", filepath.Join(folder, "big"),
 	)
 	if len(out.Parts) < 2 {
@@ -207,14 +208,14 @@ func incompressibleText(seed int) string {
 	return string(text)
 }
 
-func countPending(spaces []site.BundleSpace) (n int) {
+func countPending(spaces []operations.BundleSpace) (n int) {
 	for _, s := range spaces {
 		n += s.Tentative
 	}
 	return n
 }
 
-func countCommitted(spaces []site.BundleSpace) (n int) {
+func countCommitted(spaces []operations.BundleSpace) (n int) {
 	for _, s := range spaces {
 		n += s.Committed
 	}

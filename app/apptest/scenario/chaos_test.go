@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 var (
@@ -117,7 +117,7 @@ func startStorm(t *testing.T, on stormNetwork, random *rand.Rand) *storm {
 	s.tickets.add(s.desktops[0].create(t, map[string]any{"title": "The first one"}).ID)
 	s.preparePublishing(t)
 	awaitConverged(t, s.allDevices()...)
-	s.initialConfig = get[site.ConfigStatus](t, s.nodes[0].device, "/config").Commit
+	s.initialConfig = get[configedit.ConfigStatus](t, s.nodes[0].device, "/config").Commit
 	for _, d := range s.stormDevices() {
 		s.targets = append(s.targets, &faultTarget{
 			faults: func() []fault { return append(s.processFaults(t, d), on.faults(t, d, random)...) },

@@ -18,6 +18,7 @@ import (
 
 	"holdfast/backend/engine/config"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // publisher records a user's edits of the configuration.
@@ -65,11 +66,11 @@ func (s *storm) preparePublishing(t *testing.T) {
 	); err != nil {
 		t.Fatal(err)
 	}
-	var published site.Publication
+	var published configedit.Publication
 	first.call(t, http.MethodPost, "/config/publish", map[string]any{"message": "Something to quarrel over"}, &published)
 	for _, d := range s.allDevices() {
 		await(t, d.name+" has the first publication", syncTimeout, func() bool {
-			return get[site.ConfigStatus](t, d, "/config").Commit == published.Commit
+			return get[configedit.ConfigStatus](t, d, "/config").Commit == published.Commit
 		})
 	}
 }
@@ -100,9 +101,9 @@ func (w *worker) publish() {
 }
 
 // publishDraft publishes the draft, and discards it if it conflicts with another user's edit.
-func (w *worker) publishDraft() site.Publication {
+func (w *worker) publishDraft() configedit.Publication {
 	p := publication{call: time.Now()}
-	var said site.Publication
+	var said configedit.Publication
 	err := w.desktop.tryBetweenRestarts(
 		http.MethodPost, "/config/publish", map[string]any{"message": fmt.Sprintf("By person %d", w.number)}, &said,
 	)
@@ -121,7 +122,7 @@ func (w *worker) publishDraft() site.Publication {
 
 func (w *worker) readPublishedVersion() {
 	seen := configRead{call: time.Now()}
-	var status site.ConfigStatus
+	var status configedit.ConfigStatus
 	if w.desktop.tryBetweenRestarts(http.MethodGet, "/config", nil, &status) == nil {
 		seen.answer, seen.at = time.Now(), status.Commit
 		w.looked = append(w.looked, seen)
@@ -133,7 +134,7 @@ func (s *storm) publishRemainingDrafts(t *testing.T) {
 	t.Helper()
 	for _, w := range s.workers {
 		await(t, w.desktop.name+" has nothing left to publish", syncTimeout, func() bool {
-			status := get[site.ConfigStatus](t, w.desktop.device, "/config")
+			status := get[configedit.ConfigStatus](t, w.desktop.device, "/config")
 			return status.Draft.Changed == 0 && !status.Draft.Waiting || w.publishDraft().State == "nothing"
 		})
 	}
@@ -142,7 +143,7 @@ func (s *storm) publishRemainingDrafts(t *testing.T) {
 	await(t, "everybody has the same configuration in force", syncTimeout, func() bool {
 		in := map[string]bool{}
 		for _, d := range s.allDevices() {
-			last = get[site.ConfigStatus](t, d, "/config").Commit
+			last = get[configedit.ConfigStatus](t, d, "/config").Commit
 			in[last] = true
 		}
 		return len(in) == 1
@@ -198,7 +199,7 @@ func (s *storm) versions(t *testing.T) []config.Version {
 		t.Fatal(err)
 	}
 	var history []config.Version
-	for at := config.Hash(get[site.ConfigStatus](t, node, "/config").Commit); ; {
+	for at := config.Hash(get[configedit.ConfigStatus](t, node, "/config").Commit); ; {
 		v, err := repository.Version(at)
 		if err != nil {
 			t.Fatalf("a version that was published cannot be read: %v", err)

@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/porttest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // siteCode is the site that the tests' cluster and its desktops belong to.
@@ -61,7 +62,7 @@ func startCluster(t *testing.T) *cluster {
 // invite creates an invite with the command line.
 func (d *device) invite(t *testing.T, role string, more ...string) string {
 	t.Helper()
-	return mustRunJSON[site.Invite](t, append([]string{"invite", "--data", d.folder, "--role", role}, more...)...).Text
+	return mustRunJSON[operations.Invite](t, append([]string{"invite", "--data", d.folder, "--role", role}, more...)...).Text
 }
 
 // join adds a desktop to the cluster and starts it.

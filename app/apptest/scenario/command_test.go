@@ -11,6 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/web"
 )
 
@@ -183,11 +184,11 @@ func runEachCommand(t *testing.T, folder string) map[string]int {
 	if len(members) != 1 || !members[0].Voter {
 		t.Errorf("members are %+v, want this device alone", members)
 	}
-	invite := mustRunJSON[site.Invite](t, "invite", "--data", folder, "--role", "desktop")
+	invite := mustRunJSON[operations.Invite](t, "invite", "--data", folder, "--role", "desktop")
 	if invite.Text == "" || len(invite.Addresses) == 0 || invite.Role != "desktop" {
 		t.Errorf("the invite is %+v", invite)
 	}
-	for _, check := range mustRunJSON[site.DoctorReport](t, "doctor", "--data", folder).Checks {
+	for _, check := range mustRunJSON[operations.DoctorReport](t, "doctor", "--data", folder).Checks {
 		if !check.OK {
 			t.Errorf("the doctor finds %s: %s", check.Name, check.Sentence)
 		}

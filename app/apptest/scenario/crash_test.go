@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 const (
@@ -141,7 +142,7 @@ func (a *acknowledged) checkNotes(t *testing.T, d *device) {
 
 func runCheckup(t *testing.T, d *device) []site.Check {
 	t.Helper()
-	var found site.DoctorReport
+	var found operations.DoctorReport
 	d.call(t, http.MethodPost, "/doctor", nil, &found)
 	return found.Checks
 }

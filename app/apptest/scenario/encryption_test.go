@@ -16,7 +16,7 @@ import (
 
 	"holdfast/app/command"
 	"holdfast/app/device/vault"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // unreachableBus is a D-Bus address at which no keyring answers.
@@ -113,8 +113,8 @@ func TestAKilledProgramLeavesNothingInTheClear(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var begun site.Import
-	d.call(t, http.MethodPost, "/imports", site.ImportRequest{As: "csv", Name: "more.csv", Size: 1 << 20}, &begun)
+	var begun imports.Import
+	d.call(t, http.MethodPost, "/imports", imports.ImportRequest{As: "csv", Name: "more.csv", Size: 1 << 20}, &begun)
 	d.call(t, http.MethodPut, "/imports/"+begun.ID+"/chunks/0", map[string]any{"data": []byte("title\n" + title + "\n")}, nil)
 	await(t, "the ticket is in the search index", syncTimeout, func() bool {
 		parts, err := filepath.Glob(filepath.Join(folder, "search", "*.shelf"))

@@ -14,6 +14,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -85,9 +86,9 @@ func TestImportIncidentLog(t *testing.T) {
 	t.Run("an export brought into an empty site gives the same records", func(t *testing.T) { testExport(t, folder) })
 }
 
-func importLog(t *testing.T, folder, file string, more ...string) site.Import {
+func importLog(t *testing.T, folder, file string, more ...string) imports.Import {
 	t.Helper()
-	return mustRunJSON[site.Import](t, append([]string{"import", "--data", folder, "--as", "servicenow-log", file}, more...)...)
+	return mustRunJSON[imports.Import](t, append([]string{"import", "--data", folder, "--as", "servicenow-log", file}, more...)...)
 }
 
 func statusOf(t *testing.T, folder string) api.Status {
@@ -96,7 +97,7 @@ func statusOf(t *testing.T, folder string) api.Status {
 }
 
 // checkImported counts the records of each kind, and the steps of all incidents in the export.
-func checkImported(t *testing.T, d *device, result *site.ImportPlan) {
+func checkImported(t *testing.T, d *device, result *imports.ImportPlan) {
 	t.Helper()
 	records := get[api.Status](t, d, "/status").Records
 	if records["incident"] != loggedTickets || d.countIncidents(t) != loggedTickets {
@@ -194,7 +195,7 @@ func testExport(t *testing.T, folder string) {
 	file := filepath.Join(t.TempDir(), "everything.jsonl")
 	mustRun(t, "export", "--data", folder, file)
 	empty := initSite(t, "LYO", "Grace Hopper")
-	result := mustRunJSON[site.Import](t, "import", "--data", empty, "--as", "jsonl", file).Result
+	result := mustRunJSON[imports.Import](t, "import", "--data", empty, "--as", "jsonl", file).Result
 	if len(result.Errors) != 0 {
 		t.Fatalf("the export cannot be read back: %+v", result.Errors[0])
 	}
@@ -303,7 +304,7 @@ func TestImportSkipsUnreadableRows(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "log.csv")
 	writeFile(t, file, []byte(strings.Join(lines[:5], "")))
 	end := runHoldfast(t, "import", "--data", folder, "--json", file) // The format is detected from the headings.
-	var x site.Import
+	var x imports.Import
 	if err := json.Unmarshal([]byte(end.stdout), &x); err != nil || x.Result == nil || end.code != 1 ||
 		!strings.Contains(end.stderr, "Lines that cannot be imported: 2.") {
 		t.Fatalf("it ended with %d, want 1 as lines failed (%v): %s", end.code, err, end.stderr)
@@ -346,7 +347,7 @@ func TestTableImportMatchesKnownRequesters(t *testing.T) {
 		!strings.Contains(text, "1 new record has no value for “Requester”.") {
 		t.Errorf("the dry run says %s", text)
 	}
-	result := mustRunJSON[site.Import](t, args...).Result
+	result := mustRunJSON[imports.Import](t, args...).Result
 	if result.Create["incident"] != 3 || result.Create["person"] != 1 || len(result.Errors) != 0 {
 		t.Fatalf("the import did %+v", result)
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/backend/site"
 )
 
@@ -47,7 +48,7 @@ func TestAnInactivePersonsLaptopOnlyHandsInItsWork(t *testing.T) {
 	mustRun(t, "change", "--data", founder.folder, "Carl Gauss", "roles+=administrator")
 	mustRun(t, "change", "--data", founder.folder, "Ada Lovelace", "active=no")
 	expectFailure(t, "person_inactive", "change", "--data", founder.folder, "Ada Lovelace", "active=yes")
-	if made := mustRunJSON[site.RecordDetail](t, newIncident...); made.Number == nil {
+	if made := mustRunJSON[api.RecordDetail](t, newIncident...); made.Number == nil {
 		t.Error("the node of an inactive person no longer numbers tickets")
 	}
 }

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
+	"holdfast/backend/site/operations"
 )
 
 // inviteOverAPI creates an invite through the API, because the command needs a running program of its own version.
 func (d *device) inviteOverAPI(t *testing.T, role string) string {
 	t.Helper()
-	var invite site.Invite
+	var invite operations.Invite
 	d.call(t, http.MethodPost, "/sync/invites", map[string]any{"role": role, "hours": 1}, &invite)
 	return invite.Text
 }
@@ -102,7 +104,7 @@ func upgradeNodesOneByOne(t *testing.T, old string) {
 			t.Errorf("%q has no number", view.Title)
 		}
 	}
-	if review := get[site.ConflictReview](t, c.a, "/conflicts"); review.Total > 0 {
+	if review := get[conflict.ConflictReview](t, c.a, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for a decision: %+v", review)
 	}
 	if warned() {

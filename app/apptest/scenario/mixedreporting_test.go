@@ -9,6 +9,7 @@ import (
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // newKindRequest creates a record of a kind that came with 0.3. refusal is the error code while a node runs an earlier release.
@@ -35,13 +36,13 @@ func newKindRequests() []newKindRequest {
 // publishExtendedDashboard publishes a dashboard that needs 0.3, and waits until the old desktop follows that configuration.
 func publishExtendedDashboard(t *testing.T, current, old *device) {
 	t.Helper()
-	before := get[site.ConfigStatus](t, current, "/config").Commit
+	before := get[configedit.ConfigStatus](t, current, "/config").Commit
 	current.call(t, http.MethodPut, "/dashboards/board", metrics.Dashboard{
 		Key: "board", Label: "Board", Roles: []string{}, Period: "quarter", Tiles: []metrics.Tile{{Figure: "mttr", Target: "4 h"}},
 	}, nil)
 	await(t, "the old desktop follows the configuration with the dashboard", syncTimeout, func() bool {
-		commit := get[site.ConfigStatus](t, current, "/config").Commit
-		return commit != before && get[site.ConfigStatus](t, old, "/config").Commit == commit
+		commit := get[configedit.ConfigStatus](t, current, "/config").Commit
+		return commit != before && get[configedit.ConfigStatus](t, old, "/config").Commit == commit
 	})
 }
 

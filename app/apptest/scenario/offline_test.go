@@ -9,6 +9,7 @@ import (
 
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // offlineTickets is how many tickets both desktops edit while offline, and offlineNew how many each creates.
@@ -41,7 +42,7 @@ func (c *cluster) testOffline(t *testing.T, first, second *device) {
 	awaitIncidentCount(t, c.a, before+offlineTickets+2*offlineNew)
 	checkDenseNumbers(t, c.a, siteCode)
 	for _, d := range []*device{c.nodes[0], c.a, c.b} {
-		review := get[site.ConflictReview](t, d, "/conflicts")
+		review := get[conflict.ConflictReview](t, d, "/conflicts")
 		for i, id := range tickets {
 			c.checkMerged(t, d, i, id)
 			c.checkReview(t, d, &review, i, id)
@@ -196,7 +197,7 @@ func (c *cluster) checkDescription(t *testing.T, d *device, i int, view *tickets
 }
 
 // checkReview checks that every losing value is in the list of sync conflicts.
-func (c *cluster) checkReview(t *testing.T, d *device, review *site.ConflictReview, i int, id string) {
+func (c *cluster) checkReview(t *testing.T, d *device, review *conflict.ConflictReview, i int, id string) {
 	t.Helper()
 	var fields []string
 	for _, conflict := range review.Conflicts {
@@ -222,7 +223,7 @@ func (c *cluster) checkReview(t *testing.T, d *device, review *site.ConflictRevi
 }
 
 // checkParked checks that the transition of the desktop that reconnected second is parked.
-func (c *cluster) checkParked(t *testing.T, d *device, review *site.ConflictReview, id string, second *device) {
+func (c *cluster) checkParked(t *testing.T, d *device, review *conflict.ConflictReview, id string, second *device) {
 	t.Helper()
 	status, typed := "resolved", "The caller gave up, says B"
 	if second == c.a {
@@ -235,14 +236,14 @@ func (c *cluster) checkParked(t *testing.T, d *device, review *site.ConflictRevi
 	if notes := commentsOn(&view, "note"); !slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, typed) }) {
 		t.Errorf("%s: what was typed with the parked step is no note: %q", d.name, notes)
 	}
-	i := slices.IndexFunc(review.Parked, func(p site.ParkedEdit) bool { return p.Record.ID == id })
+	i := slices.IndexFunc(review.Parked, func(p conflict.ParkedEdit) bool { return p.Record.ID == id })
 	if i < 0 {
 		t.Errorf("%s: the step that no longer fits is not listed as parked", d.name)
 		return
 	}
 	parked := review.Parked[i]
 	if parked.Reason.Sentence.IsZero() || parked.By == nil ||
-		!slices.ContainsFunc(parked.Texts, func(text site.TypedText) bool { return text.Text == typed }) {
+		!slices.ContainsFunc(parked.Texts, func(text conflict.TypedText) bool { return text.Text == typed }) {
 		t.Errorf("%s: the parked step lacks its reason, author or text: %+v", d.name, parked)
 	}
 }

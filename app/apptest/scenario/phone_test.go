@@ -12,7 +12,7 @@ import (
 
 	accessservice "holdfast/backend/itsm/access/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
-	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 	"holdfast/backend/web"
 )
 
@@ -53,7 +53,7 @@ func pairPhone(t *testing.T, admin, node *device, address string) *device {
 
 // checkReceivesPhoneEdits sends a phone's offline work late, out of order and twice. The old desktop must show each note once and in the
 // order of writing, and the phone's status beside its own edit.
-func checkReceivesPhoneEdits(t *testing.T, phone, node, current, old *device) {
+func checkReceivesPhoneEdits(t *testing.T, handset, node, current, old *device) {
 	t.Helper()
 	ticket := current.create(t, map[string]any{"title": "Dock is dead", "assignee": current.person}).ID
 	awaitConverged(t, node, current, old)
@@ -63,15 +63,15 @@ func checkReceivesPhoneEdits(t *testing.T, phone, node, current, old *device) {
 		action := web.PhoneActionRequest[any]{ID: uuid.NewString(), At: at, Record: ticket, Input: input}
 		return func() {
 			await(t, "the phone's "+name+" is committed", syncTimeout, func() bool {
-				var result site.PhoneActionResult
-				return phone.try(http.MethodPost, "/phone/actions/"+name, action, &result) == nil && result.State == site.PhoneCommitted
+				var result phone.PhoneActionResult
+				return handset.try(http.MethodPost, "/phone/actions/"+name, action, &result) == nil && result.State == phone.Committed
 			})
 		}
 	}
 	status := fieldOf(t, new(current.ticket(t, ticket).RecordView), "status")
 	first := queue("note", ticketservice.PhoneCommentInput{Text: "On site"})
 	second := queue("note", ticketservice.PhoneCommentInput{Text: "Replaced the dock"})
-	start := queue("transition", site.PhoneTransitionInput{From: status.Value.(string), To: "in_progress", Seen: status.Seen})
+	start := queue("transition", phone.PhoneTransitionInput{From: status.Value.(string), To: "in_progress", Seen: status.Seen})
 	old.set(t, ticket, "location", "Building 2")
 	awaitConverged(t, node, current, old)
 	for _, send := range []func(){second, first, start, first, second, start} {

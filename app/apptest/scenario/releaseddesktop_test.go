@@ -12,6 +12,7 @@ import (
 	governanceservice "holdfast/backend/itsm/governance/service"
 	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // publishFiles writes files to a device's configuration draft and publishes it.
@@ -21,14 +22,14 @@ func publishFiles(t *testing.T, d *device, files map[string]func(before string) 
 		path := "/config/file?path=" + name
 		var file site.ConfigFile
 		_ = d.try(http.MethodGet, path, nil, &file) // A file that does not exist yet has no text.
-		var edited site.ConfigEditResult
+		var edited configedit.ConfigEditResult
 		if err := d.try(
 			http.MethodPut, path, map[string]any{"text": write(file.Text), "base": file.Commit}, &edited,
 		); err != nil || len(edited.Problems) > 0 {
 			t.Fatalf("%s: %v %+v", name, err, edited.Problems)
 		}
 	}
-	var publication site.Publication
+	var publication configedit.Publication
 	if err := d.try(
 		http.MethodPost, "/config/publish", map[string]any{"message": "What is new"}, &publication,
 	); err != nil || publication.Commit == "" {
@@ -81,7 +82,7 @@ func syncReleasedDesktop(t *testing.T, program string) {
 	})
 	for _, d := range []*device{c.a, old} {
 		await(t, d.name+" follows the configuration", syncTimeout, func() bool {
-			return get[site.ConfigStatus](t, d, "/config").Commit == commit
+			return get[configedit.ConfigStatus](t, d, "/config").Commit == commit
 		})
 	}
 	if !slices.ContainsFunc(get[site.Meta](t, old, "/meta").Kinds, hasAllHandsPriority) {

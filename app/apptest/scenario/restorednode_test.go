@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/porttest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // stopAndCopy stops a running device and returns a copy of its folder.
@@ -140,7 +141,7 @@ func TestARestoredNodeRecoversLaterCommitsWithTheirNumbers(t *testing.T) {
 	}
 	awaitConverged(t, founder, laptop, late)
 	founder.checkNumbersKept(t, numbers)
-	if recoveries := get[site.ClusterHealth](t, founder, "/sync/care").Recoveries; len(recoveries) > 0 {
+	if recoveries := get[operations.ClusterHealth](t, founder, "/sync/care").Recoveries; len(recoveries) > 0 {
 		t.Errorf("a new generation was begun: %v", recoveries)
 	}
 	if said := founder.notice("records_renumbered"); said != "" {

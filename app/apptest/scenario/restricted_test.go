@@ -10,6 +10,7 @@ import (
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // restrictedSite is a node, the desktops of Ada (A) and Blaise (B) of the team HR, and desktops of people outside it.
@@ -99,7 +100,9 @@ func (s *restrictedSite) workWithoutTheNode(t *testing.T) string {
 			t.Errorf("%s did not import the unrestricted part of the bundle", d.name)
 		}
 	}
-	if seen := mustRunJSON[site.BundleReadResult](t, "bundle", "inspect", "--data", s.outsider.folder, file); seen.Bundles[0].Closed != 1 {
+	if seen := mustRunJSON[operations.BundleReadResult](
+		t, "bundle", "inspect", "--data", s.outsider.folder, file,
+	); seen.Bundles[0].Closed != 1 {
 		t.Errorf("the outsider can decrypt %+v", seen.Bundles[0])
 	}
 	mustRun(t, "bundle", "import", "--data", s.a.folder, file)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func TestAParkedEditListsItsCurrentAndProposedValues(t *testing.T) {
@@ -28,7 +28,7 @@ func TestAParkedEditListsItsCurrentAndProposedValues(t *testing.T) {
 	await(t, "his edits are in review", syncTimeout, func() bool { return len(founder.parkedCodes(t)) == 2 })
 
 	var listed []string
-	for _, parked := range get[site.ConflictReview](t, founder, "/conflicts").Parked {
+	for _, parked := range get[conflict.ConflictReview](t, founder, "/conflicts").Parked {
 		for _, one := range parked.Proposed {
 			slices.Sort(one.Current)
 			listed = append(listed, fmt.Sprint(one.Field, one.Current, one.Proposed))

@@ -10,6 +10,8 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
+	"holdfast/backend/site/operations"
 )
 
 // This is scenario 25: the edits that two devices made before they were revoked reach the node through a colleague.
@@ -50,12 +52,14 @@ func TestDevicesAreRevoked(t *testing.T) {
 	if !founder.hasRecord(known) {
 		t.Error("work that was agreed before went with its device")
 	}
-	for _, card := range get[site.ConflictReview](t, founder, "/conflicts").Parked {
+	for _, card := range get[conflict.ConflictReview](t, founder, "/conflicts").Parked {
 		founder.call(t, http.MethodPost, "/conflicts/settle", map[string]any{
-			"items": []site.SettlementRequest{{Choice: "keep", Edit: card.Edit}},
-		}, &site.SettlementResults{})
+			"items": []conflict.SettlementRequest{{Choice: "keep", Edit: card.Edit}},
+		}, &conflict.SettlementResults{})
 	}
-	if settled := get[site.SettledConflicts](t, founder, "/conflicts/settled").Parked; len(settled) != 1 || settled[0].Record.ID != left {
+	if settled := get[conflict.SettledConflicts](
+		t, founder, "/conflicts/settled",
+	).Parked; len(settled) != 1 || settled[0].Record.ID != left {
 		t.Errorf("the settled edits are %+v, want the leaver's only", settled)
 	}
 
@@ -73,13 +77,13 @@ func TestDevicesAreRevoked(t *testing.T) {
 func (d *device) revokeDeviceOf(t *testing.T, person, as, why string, more ...string) string {
 	t.Helper()
 	devices := mustRunJSON[api.Devices](t, "devices", "--data", d.folder).Devices
-	i := slices.IndexFunc(devices, func(other site.Device) bool { return other.Person != nil && other.Person.Title == person })
+	i := slices.IndexFunc(devices, func(other operations.Device) bool { return other.Person != nil && other.Person.Title == person })
 	if i < 0 {
 		t.Fatalf("%s has no device among %+v", person, devices)
 	}
 	args := append([]string{"devices", "--data", d.folder, "--shut-out", devices[i].ID, "--as", as, "--why", why}, more...)
 	after := mustRunJSON[api.Devices](t, args...).Devices
-	if !slices.ContainsFunc(after, func(other site.Device) bool {
+	if !slices.ContainsFunc(after, func(other operations.Device) bool {
 		return other.ID == devices[i].ID && other.RevokedAs == as && other.Revoked.String() == why
 	}) {
 		t.Errorf("%s is not listed as revoked: %+v", person, after)
@@ -91,7 +95,7 @@ func (d *device) revokeDeviceOf(t *testing.T, person, as, why string, more ...st
 func (d *device) parkedCodes(t *testing.T) map[string]string {
 	t.Helper()
 	codes := map[string]string{}
-	for _, p := range get[site.ConflictReview](t, d, "/conflicts").Parked {
+	for _, p := range get[conflict.ConflictReview](t, d, "/conflicts").Parked {
 		codes[p.Record.ID] = p.Reason.Code
 	}
 	return codes
@@ -123,7 +127,7 @@ func checkWiped(t *testing.T, d *device, before string) {
 		t.Error("the device is set up again after a restart")
 	}
 	d.call(t, http.MethodPost, "/setup/site", map[string]any{"name": "New", "code": "NEW", "person": "Daniel"}, nil)
-	var devices []site.Device
+	var devices []operations.Device
 	await(t, "the new site lists its device", syncTimeout, func() bool {
 		devices = get[api.Devices](t, d, "/sync/devices").Devices
 		return len(devices) > 0

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // TestCluster runs the subtests that need three nodes and two desktops on one cluster. Their order matters, because the last ones stop
@@ -78,7 +79,7 @@ func (c *cluster) testRetriedSave(t *testing.T) {
 }
 
 func (c *cluster) testPublishing(t *testing.T) {
-	before := get[site.ConfigStatus](t, c.b, "/config").Commit
+	before := get[configedit.ConfigStatus](t, c.b, "/config").Commit
 	path := "/config/file?path=priorities.yaml"
 	look := func(d *device) error {
 		file := get[site.ConfigFile](t, d, path)
@@ -95,21 +96,21 @@ func (c *cluster) testPublishing(t *testing.T) {
 		t.Errorf("the refusal is no sentence: %q", sentence)
 	}
 	for _, d := range c.allDevices() {
-		if now := get[site.ConfigStatus](t, d, "/config").Commit; now != before {
+		if now := get[configedit.ConfigStatus](t, d, "/config").Commit; now != before {
 			t.Errorf("%s has configuration %s after a refused publication, want %s", d.name, now, before)
 		}
 	}
 	if err := look(c.a); err != nil {
 		t.Fatal(err)
 	}
-	var published site.Publication
+	var published configedit.Publication
 	c.a.call(t, http.MethodPost, "/config/publish", map[string]any{"message": "Say who looked the matrix through"}, &published)
 	if !slices.Contains([]string{"published", "waiting"}, published.State) {
 		t.Fatalf("an administrator's publication is %+v", published)
 	}
 	for _, d := range c.allDevices() {
 		await(t, d.name+" has the published configuration", syncTimeout, func() bool {
-			status := get[site.ConfigStatus](t, d, "/config")
+			status := get[configedit.ConfigStatus](t, d, "/config")
 			return status.Commit == published.Commit && status.Commit != before
 		})
 		if text := get[site.ConfigFile](t, d, path+"&commit="+published.Commit).Text; !strings.Contains(text, "Looked through by A.") {

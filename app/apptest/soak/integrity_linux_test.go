@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // checkRecords checks that nothing was lost or duplicated. The devices have converged, so one desktop's records stand for all.
@@ -35,8 +35,8 @@ func (s *soakSite) checkRecords(t *testing.T) {
 
 // checkBackups checks that the schedule ran to the end, and that retention removed the older backups.
 func (s *soakSite) checkBackups(t *testing.T) {
-	stored := waittest.Len(t, "stored backups", keptBackups, func() []site.StoredBackup {
-		return apptest.Get[site.StoredBackups](t, s.nodes[0].App, "/backups").Backups
+	stored := waittest.Len(t, "stored backups", keptBackups, func() []operations.StoredBackup {
+		return apptest.Get[operations.StoredBackups](t, s.nodes[0].App, "/backups").Backups
 	})
 	if oldest := stored[keptBackups-1]; !oldest.Verified || s.clock.now().Sub(oldest.At) > (keptBackups+1)*24*time.Hour {
 		t.Errorf("the backups at %s are unverified or outdated: %+v", s.clock.now(), stored)

@@ -15,6 +15,7 @@ import (
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 const (
@@ -51,7 +52,7 @@ func newSite(t *testing.T, desktops int) *soakSite {
 		t.Fatal(err)
 	}
 	founder.Settle(t)
-	if _, err := founder.Services().Sync.RecoveryKey(t.Context(), false); err != nil {
+	if _, err := founder.Parts().Cluster.RecoveryKey(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}
 	s.nodes = []*device{founder}
@@ -76,15 +77,16 @@ func (s *soakSite) configure(t *testing.T, admin *apptest.App, backupFolder stri
 	})
 	source := admin.Create(t, "alert_source", apptest.Fields{"title": "Monitoring"})
 	s.alertSource = apptest.Post[monitoringservice.SourceToken](t, admin, "/alert-sources/"+source+"/token", nil)
-	apptest.Call[any](t, admin, http.MethodPut, "/backups/schedule", site.BackupScheduleRequest{Schedule: site.BackupSchedule{
-		Target: site.BackupTarget{Location: backupFolder}, At: "04:00", EveryHours: 24, Keep: site.BackupRetention{Last: keptBackups},
+	apptest.Call[any](t, admin, http.MethodPut, "/backups/schedule", operations.BackupScheduleRequest{Schedule: operations.BackupSchedule{
+		Target: operations.BackupTarget{Location: backupFolder}, At: "04:00", EveryHours: 24,
+		Keep: operations.BackupRetention{Last: keptBackups},
 	}})
 }
 
 func (s *soakSite) enrol(t *testing.T, role program.Role, person string) *device {
-	var invite site.Invite
+	var invite operations.Invite
 	waittest.For(t, "an invitation", func() (err error, ok bool) {
-		invite, err = s.nodes[0].Services().Sync.Invite(t.Context(), site.InviteRequest{Role: string(role)})
+		invite, err = s.nodes[0].Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: string(role)})
 		return err, err == nil
 	})
 	d := newDevice(t, role, &s.clock)

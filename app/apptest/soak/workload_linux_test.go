@@ -13,7 +13,7 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/mail/mailtest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // newTitle returns a unique title, and notes that an incident must have it in the end.
@@ -94,7 +94,7 @@ func (s *soakSite) postAlert(t *testing.T, node *device, title, state string) {
 func (s *soakSite) waitForBackup(t *testing.T) {
 	s.clock.advance(time.Minute)
 	waittest.For(t, "the scheduled backup", func() (string, bool) {
-		status := apptest.Get[site.BackupStatus](t, s.nodes[0].App, "/backups/schedule")
+		status := apptest.Get[operations.BackupStatus](t, s.nodes[0].App, "/backups/schedule")
 		isDone := status.Next != nil && status.Next.After(s.clock.now()) && status.Last != nil
 		if !isDone && !status.Running {
 			s.clock.advance(time.Second) // the schedule is only checked once a minute

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // siteProbes run the real program on a site of their own.
@@ -57,24 +58,24 @@ func (c Config) tryStorage(ctx context.Context, folder string) error {
 		return err
 	}
 	return c.withProgram(ctx, folder, func(p *program.Program) error {
-		devices, err := p.Services().Sync.Devices(ctx)
+		devices, err := p.Parts().Cluster.Devices(ctx)
 		return errors.Join(err, expect(len(devices) == 1, "reopen"))
 	})
 }
 
 func (c Config) tryBackup(ctx context.Context, folder string) error {
 	return c.withNewSite(ctx, filepath.Join(folder, "data"), func(p *program.Program) error {
-		if _, err := p.Services().Sync.RecoveryKey(ctx, false); err != nil {
+		if _, err := p.Parts().Cluster.RecoveryKey(ctx, false); err != nil {
 			return err
 		}
-		_, err := p.Services().Sync.Backup(ctx, filepath.Join(folder, "backup.age"))
+		_, err := p.Parts().Cluster.Backup(ctx, filepath.Join(folder, "backup.age"))
 		return err
 	})
 }
 
 func (c Config) tryJoining(ctx context.Context, folder string) error {
 	return c.withNewSite(ctx, filepath.Join(folder, "first"), func(first *program.Program) error {
-		invite, err := first.Services().Sync.Invite(ctx, site.InviteRequest{Role: identity.RoleDesktop, Hours: 1})
+		invite, err := first.Parts().Cluster.Invite(ctx, operations.InviteRequest{Role: identity.RoleDesktop, Hours: 1})
 		if err != nil {
 			return err
 		}

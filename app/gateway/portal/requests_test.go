@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/itsm/mail/mailtest"
-	"holdfast/backend/site"
 )
 
 func TestARequestIsRejectedResubmittedApprovedAndWithdrawnInThePortal(t *testing.T) {
@@ -44,7 +44,7 @@ func TestARequestIsRejectedResubmittedApprovedAndWithdrawnInThePortal(t *testing
 		return strings.Contains(mailtest.MailsTo(o.Sent(t, 1), "carl@k.example"), "The customer pays")
 	})
 	vote("vote=no&reason=Still+none", "rejected")
-	next := apptest.Get[site.RecordDetail](t, o.App, "/"+page).Next[0]
+	next := apptest.Get[api.RecordDetail](t, o.App, "/"+page).Next[0]
 	if next.Label != "Resubmit" || next.To != "awaiting_approval" {
 		t.Fatalf("an agent is offered %+v, want a resubmission to the approvers", next)
 	}

@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 	peopleservice "holdfast/backend/itsm/people/service"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -114,7 +114,9 @@ func TestALeaversInvitationsAndSignInCodesStayRevoked(t *testing.T) {
 			shared := s.AddDesktop(t, "Ben")
 			leaver := s.person("user2", "administrator")
 			invite := func() string {
-				return apptest.Post[site.Invite](t, s.As(leaver), "/sync/invites", site.InviteRequest{Role: "desktop", Hours: 1}).Text
+				return apptest.Post[operations.Invite](
+					t, s.As(leaver), "/sync/invites", operations.InviteRequest{Role: "desktop", Hours: 1},
+				).Text
 			}
 			laptop, unused := s.OpenFolder(t, t.TempDir()), invite()
 			_, err := laptop.Join(t.Context(), api.JoinOptions{Invite: invite(), Person: "Cem"})

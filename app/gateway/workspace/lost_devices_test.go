@@ -24,7 +24,7 @@ import (
 	"holdfast/backend/itsm/desktest"
 	"holdfast/backend/itsm/monitoring/alert"
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -227,7 +227,9 @@ func TestInvitationsAndDevicesFromALostLaptopsPasskeyAreRevoked(t *testing.T) {
 	s := newLaptopSite(t)
 	session := s.passkeyFrom(s.laptop, "Stolen").api()
 	invite := func() string {
-		return apptest.Post[site.Invite](t, session, "/sync/invites", site.InviteRequest{Role: "desktop", Person: s.admin, Hours: 1}).Text
+		return apptest.Post[operations.Invite](
+			t, session, "/sync/invites", operations.InviteRequest{Role: "desktop", Person: s.admin, Hours: 1},
+		).Text
 	}
 	invited, unused, colleague := s.OpenFolder(t, t.TempDir()), invite(), s.AddDesktop(t, "Ben")
 	_, err := invited.Join(t.Context(), api.JoinOptions{Invite: invite(), Device: "Unknown laptop"})
@@ -235,7 +237,7 @@ func TestInvitationsAndDevicesFromALostLaptopsPasskeyAreRevoked(t *testing.T) {
 	s.share(invited)
 	phone := s.phoneFrom(invited)
 	isRevoked := func(device *apptest.App) bool {
-		return slices.ContainsFunc(apptest.Get[api.Devices](t, s.App, "/sync/devices").Devices, func(d site.Device) bool {
+		return slices.ContainsFunc(apptest.Get[api.Devices](t, s.App, "/sync/devices").Devices, func(d operations.Device) bool {
 			return d.ID == device.Services().Device.String() && d.RevokedAs == "compromised"
 		})
 	}

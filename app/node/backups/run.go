@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/scheduler"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/backup"
 	"holdfast/sync/backup/plan"
 )
@@ -37,12 +37,12 @@ func (s *Service) RunIfDue(ctx context.Context) error {
 }
 
 // RunNow makes a backup whether or not one is due.
-func (s *Service) RunNow(ctx context.Context) (site.BackupStatus, error) {
+func (s *Service) RunNow(ctx context.Context) (operations.BackupStatus, error) {
 	if err := s.config.Source.Authorise(ctx); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	if err := s.run(ctx); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	return s.Status(ctx)
 }
@@ -106,7 +106,7 @@ func (s *Service) finish(result state, revision int) error {
 }
 
 // backUpAndPrune stores a verified backup, and only then deletes the expired ones. If that fails, it returns both backup and error.
-func (s *Service) backUpAndPrune(ctx context.Context, current state) (*site.Backup, error) {
+func (s *Service) backUpAndPrune(ctx context.Context, current state) (*operations.Backup, error) {
 	target, err := current.target()
 	if err := cmp.Or(err, s.config.Source.CheckReady()); err != nil {
 		return nil, err

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/backup"
 	"holdfast/sync/backup/plan"
 )
@@ -27,7 +28,7 @@ type Source interface {
 	// CheckReady fails if the device cannot be backed up, for example without a recovery key.
 	CheckReady() error
 	// BackUp calls create and, if that succeeds, records location as the device's last backup.
-	BackUp(ctx context.Context, location string, create func(backup.Request) (backup.Result, error)) (site.Backup, error)
+	BackUp(ctx context.Context, location string, create func(backup.Request) (backup.Result, error)) (operations.Backup, error)
 }
 
 // Config is what New needs.
@@ -60,13 +61,13 @@ func (s *Service) snapshot() (current state, running bool) {
 }
 
 // Status returns the schedule and the result of its last run.
-func (s *Service) Status(ctx context.Context) (site.BackupStatus, error) {
+func (s *Service) Status(ctx context.Context) (operations.BackupStatus, error) {
 	if err := s.config.Source.Authorise(ctx); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	current, running := s.snapshot()
 	now := s.config.Now()
-	status := site.BackupStatus{
+	status := operations.BackupStatus{
 		Enabled: current.isEnabled(), Schedule: cmp.Or(current.Schedule, DefaultSchedule()), Zone: now.Location().String(),
 		Running: running, Last: current.Last, Problem: current.Problem.text(),
 	}
@@ -92,49 +93,49 @@ func (s *Service) Checks() []site.Check {
 }
 
 // List returns the backups in the schedule's target.
-func (s *Service) List(ctx context.Context) (site.StoredBackups, error) {
+func (s *Service) List(ctx context.Context) (operations.StoredBackups, error) {
 	if err := s.config.Source.Authorise(ctx); err != nil {
-		return site.StoredBackups{}, err
+		return operations.StoredBackups{}, err
 	}
 	current, _ := s.snapshot()
 	target, err := current.target()
 	if err != nil {
-		return site.StoredBackups{}, err
+		return operations.StoredBackups{}, err
 	}
 	return ListTarget(ctx, target)
 }
 
 // Configure saves a schedule. A new target is tested first, and its first backup is due at once.
-func (s *Service) Configure(ctx context.Context, request site.BackupScheduleRequest) (site.BackupStatus, error) {
+func (s *Service) Configure(ctx context.Context, request operations.BackupScheduleRequest) (operations.BackupStatus, error) {
 	if err := s.config.Source.Authorise(ctx); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	_, err := parseSchedule(request.Schedule.At, request.Schedule.EveryHours)
 	if err := cmp.Or(err, plan.Retention(request.Schedule.Keep).Validate(), s.config.Source.CheckReady()); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	current, _ := s.snapshot()
 	next := requestedState(request, current)
 	if current.isEnabled() && next.Schedule.Target == current.Schedule.Target && next.SecretKey == current.SecretKey {
 		next.Progress, next.Last, next.Problem = current.Progress, current.Last, current.Problem
 	} else if err := s.testTarget(ctx, next); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	if err := s.replace(next); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	return s.Status(ctx)
 }
 
 // requestedState returns the settings of a request. The saved secret is reused only for the endpoint and key that it was entered for.
-func requestedState(request site.BackupScheduleRequest, current state) state {
+func requestedState(request operations.BackupScheduleRequest, current state) state {
 	next := state{Schedule: request.Schedule, SecretKey: request.SecretKey}
 	target, before := &next.Schedule.Target, current.Schedule.Target
 	for _, pasted := range []*string{&target.Location, &target.Endpoint, &target.Region, &target.AccessKey, &next.SecretKey} {
 		*pasted = strings.TrimSpace(*pasted)
 	}
 	if !IsS3(target.Location) {
-		*target, next.SecretKey = site.BackupTarget{Location: target.Location}, ""
+		*target, next.SecretKey = operations.BackupTarget{Location: target.Location}, ""
 	} else if target.Endpoint == before.Endpoint && target.AccessKey == before.AccessKey {
 		next.SecretKey = cmp.Or(next.SecretKey, current.SecretKey)
 	}
@@ -157,12 +158,12 @@ func (s *Service) testTarget(ctx context.Context, next state) error {
 }
 
 // Disable forgets the schedule and its credentials.
-func (s *Service) Disable(ctx context.Context) (site.BackupStatus, error) {
+func (s *Service) Disable(ctx context.Context) (operations.BackupStatus, error) {
 	if err := s.config.Source.Authorise(ctx); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	if err := s.replace(state{}); err != nil {
-		return site.BackupStatus{}, err
+		return operations.BackupStatus{}, err
 	}
 	return s.Status(ctx)
 }

@@ -11,18 +11,18 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
 // state is the schedule and the result of its last run. It is stored outside the database, so that it survives a rebuild, and is
 // encrypted to the device's key like the secrets of connections.
 type state struct {
-	Schedule  site.BackupSchedule `json:"schedule"`
-	SecretKey string              `json:"secretKey"`
-	Progress  progress            `json:"progress"`
-	Last      *site.Backup        `json:"last"`
-	Problem   storedText          `json:"problem"`
+	Schedule  operations.BackupSchedule `json:"schedule"`
+	SecretKey string                    `json:"secretKey"`
+	Progress  progress                  `json:"progress"`
+	Last      *operations.Backup        `json:"last"`
+	Problem   storedText                `json:"problem"`
 }
 
 // storedText keeps a message translatable across a restart.
@@ -36,8 +36,10 @@ func storeText(text i18n.Text) storedText { return storedText{text.Encode(), tex
 func (t storedText) text() i18n.Text { return i18n.Decode(t.Encoded, t.English) }
 
 // DefaultSchedule returns the settings that are offered for a new schedule.
-func DefaultSchedule() site.BackupSchedule {
-	return site.BackupSchedule{At: "02:00", EveryHours: 24, Keep: site.BackupRetention{Last: 3, Daily: 7, Weekly: 4, Monthly: 12}}
+func DefaultSchedule() operations.BackupSchedule {
+	return operations.BackupSchedule{
+		At: "02:00", EveryHours: 24, Keep: operations.BackupRetention{Last: 3, Daily: 7, Weekly: 4, Monthly: 12},
+	}
 }
 
 func (s state) isEnabled() bool { return s.Schedule.Target.Location != "" }

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/remote/s3"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/backup"
 	"holdfast/sync/backup/plan"
 )
@@ -32,7 +32,7 @@ const checksumSuffix = ".sha256"
 func IsS3(location string) bool { return strings.HasPrefix(location, s3.Scheme) }
 
 // NewTarget validates the settings of a target, without accessing it.
-func NewTarget(t site.BackupTarget, secretKey string) (Target, error) {
+func NewTarget(t operations.BackupTarget, secretKey string) (Target, error) {
 	if !IsS3(t.Location) {
 		return newFolder(t.Location)
 	}
@@ -43,11 +43,11 @@ func NewTarget(t site.BackupTarget, secretKey string) (Target, error) {
 }
 
 // ListTarget returns the scheduled backups of all devices in a target. It needs no data folder.
-func ListTarget(ctx context.Context, target Target) (site.StoredBackups, error) {
-	list := site.StoredBackups{Backups: []site.StoredBackup{}}
+func ListTarget(ctx context.Context, target Target) (operations.StoredBackups, error) {
+	list := operations.StoredBackups{Backups: []operations.StoredBackup{}}
 	files, err := target.List(ctx)
 	for _, stored := range backupsAmong(files) {
-		list.Backups = append(list.Backups, site.StoredBackup{
+		list.Backups = append(list.Backups, operations.StoredBackup{
 			Location: target.Location(stored.Name.String()), At: stored.Name.At, Bytes: stored.Bytes, Verified: stored.Verified,
 		})
 	}

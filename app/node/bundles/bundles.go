@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/web"
 	"holdfast/sync/bundle"
 )
@@ -51,13 +52,13 @@ type Bundles struct {
 }
 
 type job struct {
-	view   site.BundleJob // guarded by Bundles.mu
+	view   operations.BundleJob // guarded by Bundles.mu
 	cancel context.CancelFunc
 }
 
 // upload is a file that is being uploaded.
 type upload struct {
-	file    site.BundleFile
+	file    operations.BundleFile
 	path    string
 	chunks  int
 	bytes   int64
@@ -120,15 +121,15 @@ func (b *Bundles) Close() error {
 }
 
 // start runs work as a background job. It fails with fault.Unavailable if too many are running.
-func (b *Bundles) start(work func(ctx context.Context, j *job) error) (site.BundleJob, error) {
+func (b *Bundles) start(work func(ctx context.Context, j *job) error) (operations.BundleJob, error) {
 	id, err := uuid.NewRandom()
 	if err != nil {
-		return site.BundleJob{}, err
+		return operations.BundleJob{}, err
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.countRunning() >= runningMax {
-		return site.BundleJob{}, fault.New(
+		return operations.BundleJob{}, fault.New(
 			fault.Unavailable,
 			"bundles.start",
 			i18n.T(
@@ -140,12 +141,12 @@ func (b *Bundles) start(work func(ctx context.Context, j *job) error) (site.Bund
 		b.pruneJobs()
 	}
 	ctx, cancel := context.WithCancel(b.ctx)
-	j := &job{view: site.BundleJob{ID: id.String(), State: "running"}, cancel: cancel}
+	j := &job{view: operations.BundleJob{ID: id.String(), State: "running"}, cancel: cancel}
 	b.jobs[j.view.ID] = j
 	b.running.Go(func() {
 		defer cancel()
 		err := work(ctx, j)
-		b.update(j, func(view *site.BundleJob) { setFinalState(view, err) })
+		b.update(j, func(view *operations.BundleJob) { setFinalState(view, err) })
 	})
 	return j.view, nil
 }
@@ -171,7 +172,7 @@ func (b *Bundles) pruneJobs() {
 }
 
 // setFinalState marks a job as done, cancelled or failed according to err.
-func setFinalState(view *site.BundleJob, err error) {
+func setFinalState(view *operations.BundleJob, err error) {
 	switch {
 	case err == nil:
 		view.State = "done"
@@ -185,7 +186,7 @@ func setFinalState(view *site.BundleJob, err error) {
 }
 
 // update calls change, with mu held, to modify the state and progress that the API reports for a bundle import or export job.
-func (b *Bundles) update(j *job, change func(*site.BundleJob)) {
+func (b *Bundles) update(j *job, change func(*operations.BundleJob)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	change(&j.view)
@@ -205,10 +206,10 @@ func (b *Bundles) find(id string) (*job, error) {
 }
 
 // Job returns the state and progress of a job.
-func (b *Bundles) Job(id string) (site.BundleJob, error) {
+func (b *Bundles) Job(id string) (operations.BundleJob, error) {
 	j, err := b.find(id)
 	if err != nil {
-		return site.BundleJob{}, err
+		return operations.BundleJob{}, err
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -233,11 +234,11 @@ func (b *Bundles) Cancel(id string) error {
 
 // Write starts a job that exports a bundle and deletes the parts of the previous export. It fails for an unknown target device or a
 // part size below the minimum.
-func (b *Bundles) Write(_ context.Context, request site.WriteBundleRequest) (site.BundleJob, error) {
+func (b *Bundles) Write(_ context.Context, request operations.WriteBundleRequest) (operations.BundleJob, error) {
 	const op = "bundles.Write"
 	options := bundle.ExportRequest{Commits: bundle.CommitSelection(request.Commits), Files: !request.NoFiles, PartBytes: request.PartBytes}
 	if request.PartBytes != 0 && request.PartBytes < bundle.PartBytesMin {
-		return site.BundleJob{}, fault.New(
+		return operations.BundleJob{}, fault.New(
 			fault.Invalid, op,
 			i18n.T("bundles.partTooSmall", "A part must have at least {{.min}} bytes (4 MiB).", "min", bundle.PartBytesMin),
 		)
@@ -245,10 +246,10 @@ func (b *Bundles) Write(_ context.Context, request site.WriteBundleRequest) (sit
 	if request.For != "" {
 		device, err := record.ParseDevice(request.For)
 		if err != nil {
-			return site.BundleJob{}, err
+			return operations.BundleJob{}, err
 		}
 		if b.config.Bundle.Devices.KeyOf(device) == nil {
-			return site.BundleJob{}, fault.New(
+			return operations.BundleJob{}, fault.New(
 				fault.NotFound, op, i18n.T("bundles.unknownDevice", "There is no such device. Check the list of devices."),
 			)
 		}
@@ -268,12 +269,12 @@ func (b *Bundles) write(ctx context.Context, j *job, request bundle.ExportReques
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return folderFault(err, "bundles.write")
 	}
-	request.Progress = func(bytes int64) { b.update(j, func(view *site.BundleJob) { view.Done = bytes }) }
+	request.Progress = func(bytes int64) { b.update(j, func(view *operations.BundleJob) { view.Done = bytes }) }
 	written, err := bundle.Export(ctx, b.config.Bundle, folder, request)
 	if err != nil {
 		return errors.Join(err, os.RemoveAll(folder))
 	}
-	b.update(j, func(view *site.BundleJob) { view.Written = exportView(&written) })
+	b.update(j, func(view *operations.BundleJob) { view.Written = exportView(&written) })
 	return nil
 }
 
@@ -317,12 +318,12 @@ func (b *Bundles) Part(id string, number int) (io.ReadCloser, int64, error) {
 }
 
 // Incomplete returns the bundles that still lack parts.
-func (b *Bundles) Incomplete() ([]site.BundleInfo, error) {
+func (b *Bundles) Incomplete() ([]operations.BundleInfo, error) {
 	pending, err := b.inbox.Pending()
 	if err != nil {
 		return nil, err
 	}
-	infos := make([]site.BundleInfo, 0, len(pending))
+	infos := make([]operations.BundleInfo, 0, len(pending))
 	for i := range pending {
 		infos = append(infos, b.info(&pending[i]))
 	}

@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/bundle"
 	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
@@ -114,7 +115,7 @@ func (d *device) write(title string) {
 }
 
 // waitForJob waits for a job to end and returns its final state.
-func (d *device) waitForJob(j site.BundleJob, err error) site.BundleJob {
+func (d *device) waitForJob(j operations.BundleJob, err error) operations.BundleJob {
 	d.t.Helper()
 	d.running.Wait()
 	if err == nil {
@@ -127,7 +128,7 @@ func (d *device) waitForJob(j site.BundleJob, err error) site.BundleJob {
 }
 
 // exportParts exports a bundle and returns the content of its parts.
-func (d *device) exportParts(wish site.WriteBundleRequest) (site.BundleJob, [][]byte) {
+func (d *device) exportParts(wish operations.WriteBundleRequest) (operations.BundleJob, [][]byte) {
 	d.t.Helper()
 	j := d.waitForJob(d.Write(d.t.Context(), wish))
 	if j.State != "done" || j.Problem != nil {
@@ -154,7 +155,7 @@ const chunkBytes = 256 << 10
 // uploadFile uploads a file in chunks, sending each one twice as a client does after a lost response.
 func (d *device) uploadFile(name string, raw []byte) string {
 	d.t.Helper()
-	file, err := d.RegisterUpload(d.t.Context(), site.BundleFile{Name: name, Size: int64(len(raw))})
+	file, err := d.RegisterUpload(d.t.Context(), operations.BundleFile{Name: name, Size: int64(len(raw))})
 	if err != nil {
 		d.t.Fatal(err)
 	}
@@ -168,9 +169,9 @@ func (d *device) uploadFile(name string, raw []byte) string {
 	return file.ID
 }
 
-func (d *device) read(look bool, files ...string) site.BundleReadResult {
+func (d *device) read(look bool, files ...string) operations.BundleReadResult {
 	d.t.Helper()
-	j := d.waitForJob(d.Read(d.t.Context(), site.ReadBundleRequest{Files: files, InspectOnly: look}))
+	j := d.waitForJob(d.Read(d.t.Context(), operations.ReadBundleRequest{Files: files, InspectOnly: look}))
 	if j.State != "done" || j.Read == nil {
 		d.t.Fatalf("%+v", j)
 	}
@@ -193,7 +194,7 @@ func TestPartsAreImportedInAnyOrder(t *testing.T) {
 	for range 12 {
 		a.write(randomText(t, 600<<10))
 	}
-	j, parts := a.exportParts(site.WriteBundleRequest{PartBytes: bundle.PartBytesMin})
+	j, parts := a.exportParts(operations.WriteBundleRequest{PartBytes: bundle.PartBytesMin})
 	if len(parts) < 2 || j.Written.Readers != 1 || j.Done == 0 {
 		t.Fatalf("%+v", j.Written)
 	}
@@ -243,9 +244,9 @@ func TestPartsAreImportedInAnyOrder(t *testing.T) {
 func TestBadUploadsAreRefused(t *testing.T) {
 	a, b := twoDevices(t)
 	a.write("one")
-	_, parts := a.exportParts(site.WriteBundleRequest{})
+	_, parts := a.exportParts(operations.WriteBundleRequest{})
 	raw := parts[0]
-	file, err := b.RegisterUpload(t.Context(), site.BundleFile{Name: "f", Size: int64(len(raw))})
+	file, err := b.RegisterUpload(t.Context(), operations.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -267,7 +268,7 @@ func TestBadUploadsAreRefused(t *testing.T) {
 	if got := b.read(false, file.ID); got.Files[0].Trouble == nil || got.Files[0].Trouble.Code != string(bundle.Truncated) {
 		t.Fatalf("%+v", got.Files)
 	}
-	if _, err := b.Read(t.Context(), site.ReadBundleRequest{Files: []string{file.ID}}); !fault.Is(err, fault.NotFound) {
+	if _, err := b.Read(t.Context(), operations.ReadBundleRequest{Files: []string{file.ID}}); !fault.Is(err, fault.NotFound) {
 		t.Fatalf("it is read twice: %v", err)
 	}
 	if left, err := os.ReadDir(b.path(uploadDir)); err != nil || len(left) != 0 {
@@ -279,9 +280,9 @@ func TestBadUploadsAreRefused(t *testing.T) {
 func TestPartialChunkIsOverwritten(t *testing.T) {
 	a, b := twoDevices(t)
 	a.write("one")
-	_, parts := a.exportParts(site.WriteBundleRequest{})
+	_, parts := a.exportParts(operations.WriteBundleRequest{})
 	raw := parts[0]
-	file, err := b.RegisterUpload(t.Context(), site.BundleFile{Name: "f", Size: int64(len(raw))})
+	file, err := b.RegisterUpload(t.Context(), operations.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -303,20 +304,20 @@ func TestExportErrorsAndCleanup(t *testing.T) {
 	a, b := twoDevices(t)
 	stranger := record.DeviceID{1}
 	for what, c := range map[string]struct {
-		wish site.WriteBundleRequest
+		wish operations.WriteBundleRequest
 		code fault.Code
 	}{
-		"parts too small":  {site.WriteBundleRequest{PartBytes: 1}, fault.Invalid},
-		"no device at all": {site.WriteBundleRequest{For: "nonsense"}, fault.Invalid},
-		"an unknown one":   {site.WriteBundleRequest{For: stranger.String()}, fault.NotFound},
+		"parts too small":  {operations.WriteBundleRequest{PartBytes: 1}, fault.Invalid},
+		"no device at all": {operations.WriteBundleRequest{For: "nonsense"}, fault.Invalid},
+		"an unknown one":   {operations.WriteBundleRequest{For: stranger.String()}, fault.NotFound},
 	} {
 		if _, err := a.Write(t.Context(), c.wish); !fault.Is(err, c.code) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
 	a.write("one")
-	first, _ := a.exportParts(site.WriteBundleRequest{For: b.credentials.Device().ID().String()})
-	second, _ := a.exportParts(site.WriteBundleRequest{})
+	first, _ := a.exportParts(operations.WriteBundleRequest{For: b.credentials.Device().ID().String()})
+	second, _ := a.exportParts(operations.WriteBundleRequest{})
 	for _, number := range []int{-1, 0, 2} {
 		if _, _, err := a.Part(second.ID, number); !fault.Is(err, fault.NotFound) {
 			t.Errorf("part %d: %v", number, err)
@@ -335,7 +336,7 @@ func TestExportErrorsAndCleanup(t *testing.T) {
 		t.Errorf("%v is left behind, %v", left, err)
 	}
 	clear(a.known)
-	if j := a.waitForJob(a.Write(t.Context(), site.WriteBundleRequest{})); j.State != "failed" || j.Problem == nil ||
+	if j := a.waitForJob(a.Write(t.Context(), operations.WriteBundleRequest{})); j.State != "failed" || j.Problem == nil ||
 		j.Problem.Code != string(bundle.NoReaders) {
 		t.Errorf("without readers: %+v", j)
 	}

@@ -10,13 +10,13 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/bundle"
 )
 
 // RegisterUpload registers a bundle file for upload and returns it with a new id, under which its chunks can be sent. It fails if filesMax
 // files are already registered.
-func (b *Bundles) RegisterUpload(_ context.Context, file site.BundleFile) (site.BundleFile, error) {
+func (b *Bundles) RegisterUpload(_ context.Context, file operations.BundleFile) (operations.BundleFile, error) {
 	id, err := uuid.NewRandom()
 	if err != nil {
 		return file, err
@@ -81,16 +81,18 @@ func writeAt(path string, offset int64, data []byte) error {
 
 // Read starts a job that imports uploaded files, or only inspects them. Either way the job deletes the uploads, so inspected files must be
 // uploaded again to import them.
-func (b *Bundles) Read(_ context.Context, request site.ReadBundleRequest) (site.BundleJob, error) {
+func (b *Bundles) Read(_ context.Context, request operations.ReadBundleRequest) (operations.BundleJob, error) {
 	files, err := b.claim(request.Files)
 	if err != nil {
-		return site.BundleJob{}, err
+		return operations.BundleJob{}, err
 	}
 	job, err := b.start(func(ctx context.Context, j *job) error {
 		b.reading.Lock()
 		defer b.reading.Unlock()
 		defer b.release(files)
-		r := &importer{bundles: b, job: j, result: site.BundleReadResult{Files: []site.BundleFileResult{}, Bundles: []site.BundleInfo{}}}
+		r := &importer{bundles: b, job: j, result: operations.BundleReadResult{
+			Files: []operations.BundleFileResult{}, Bundles: []operations.BundleInfo{},
+		}}
 		step := r.addToInbox
 		if request.InspectOnly {
 			step = r.inspect
@@ -103,7 +105,7 @@ func (b *Bundles) Read(_ context.Context, request site.ReadBundleRequest) (site.
 		if err := r.importAll(ctx); err != nil {
 			return err
 		}
-		b.update(j, func(view *site.BundleJob) { view.Read = &r.result })
+		b.update(j, func(view *operations.BundleJob) { view.Read = &r.result })
 		return nil
 	})
 	if err != nil {
@@ -152,7 +154,7 @@ func (b *Bundles) release(files []*upload) {
 type importer struct {
 	bundles *Bundles
 	job     *job
-	result  site.BundleReadResult
+	result  operations.BundleReadResult
 	found   []bundle.ID
 }
 
@@ -199,13 +201,15 @@ func (i *importer) recordRefusal(ctx context.Context, a *upload, err error) erro
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	i.result.Files = append(i.result.Files, site.BundleFileResult{Name: a.file.Name, State: "refused", Trouble: errorView(err)})
+	i.result.Files = append(i.result.Files, operations.BundleFileResult{Name: a.file.Name, State: "refused", Trouble: errorView(err)})
 	return nil
 }
 
 // fileView returns the API result for an uploaded file that was accepted as a part of a bundle.
-func fileView(a *upload, part *bundle.Part) site.BundleFileResult {
-	return site.BundleFileResult{Name: a.file.Name, State: "taken", Bundle: part.Bundle.String(), Number: part.Number, Parts: part.Parts}
+func fileView(a *upload, part *bundle.Part) operations.BundleFileResult {
+	return operations.BundleFileResult{
+		Name: a.file.Name, State: "taken", Bundle: part.Bundle.String(), Number: part.Number, Parts: part.Parts,
+	}
 }
 
 // importAll imports every offline bundle of which this job has received a part, and adds each outcome to the job's result. A bundle
@@ -215,7 +219,7 @@ func (i *importer) importAll(ctx context.Context) error {
 	for _, id := range i.found {
 		result, err := bundle.Read(ctx, i.bundles.config.Bundle, i.bundles.inbox, id, func(int) {
 			done++
-			i.bundles.update(i.job, func(view *site.BundleJob) { view.Done = done })
+			i.bundles.update(i.job, func(view *operations.BundleJob) { view.Done = done })
 		})
 		if err != nil && (ctx.Err() != nil || fault.CodeOf(err) == fault.Internal) {
 			return err
@@ -245,7 +249,7 @@ func (i *importer) inspect(ctx context.Context, a *upload) error {
 		return i.recordRefusal(ctx, a, err)
 	}
 	i.result.Files = append(i.result.Files, fileView(a, &part))
-	at := slices.IndexFunc(i.result.Bundles, func(info site.BundleInfo) bool { return info.Bundle == part.Bundle.String() })
+	at := slices.IndexFunc(i.result.Bundles, func(info operations.BundleInfo) bool { return info.Bundle == part.Bundle.String() })
 	if at < 0 {
 		at = len(i.result.Bundles)
 		info := i.bundles.info(&bundle.PendingBundle{Part: part})

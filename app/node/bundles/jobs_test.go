@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // Only a few jobs run at once, however many are requested. Files whose import was refused for that reason can be imported later.
@@ -20,15 +20,15 @@ func TestRunningJobsAreLimited(t *testing.T) {
 		}
 		ids = append(ids, one.ID)
 	}
-	file, err := a.RegisterUpload(t.Context(), site.BundleFile{Name: "monday", Size: 3})
+	file, err := a.RegisterUpload(t.Context(), operations.BundleFile{Name: "monday", Size: 3})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for range 10 * jobsMax {
-		if _, err := a.Write(t.Context(), site.WriteBundleRequest{}); !fault.Is(err, fault.Unavailable) {
+		if _, err := a.Write(t.Context(), operations.WriteBundleRequest{}); !fault.Is(err, fault.Unavailable) {
 			t.Fatalf("one more is begun: %v", err)
 		}
-		if _, err := a.Read(t.Context(), site.ReadBundleRequest{Files: []string{file.ID}}); !fault.Is(err, fault.Unavailable) {
+		if _, err := a.Read(t.Context(), operations.ReadBundleRequest{Files: []string{file.ID}}); !fault.Is(err, fault.Unavailable) {
 			t.Fatalf("one more is begun: %v", err)
 		}
 	}
@@ -43,7 +43,7 @@ func TestRunningJobsAreLimited(t *testing.T) {
 	if one := a.waitForJob(a.Job(ids[0])); one.State != "cancelled" {
 		t.Errorf("it is %s", one.State)
 	}
-	if _, err := a.Read(t.Context(), site.ReadBundleRequest{Files: []string{file.ID}}); err != nil {
+	if _, err := a.Read(t.Context(), operations.ReadBundleRequest{Files: []string{file.ID}}); err != nil {
 		t.Errorf("with all of them cancelled, the next is refused: %v", err)
 	}
 }
@@ -54,12 +54,12 @@ func TestOneBundleIsWrittenAtATime(t *testing.T) {
 	a.write("one")
 	begun, goOn := make(chan struct{}), make(chan struct{})
 	a.config.BeforeExport = func(context.Context) { close(begun); <-goOn }
-	first, err := a.Write(t.Context(), site.WriteBundleRequest{})
+	first, err := a.Write(t.Context(), operations.WriteBundleRequest{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	<-begun
-	if err := a.replaceLastExport(&job{view: site.BundleJob{ID: "another"}}); !fault.Is(err, fault.Unavailable) {
+	if err := a.replaceLastExport(&job{view: operations.BundleJob{ID: "another"}}); !fault.Is(err, fault.Unavailable) {
 		t.Errorf("another one begins: %v", err)
 	}
 	close(goOn)
@@ -74,7 +74,7 @@ func TestOneBundleIsWrittenAtATime(t *testing.T) {
 		t.Error(err)
 	}
 	a.config.BeforeExport = func(context.Context) {}
-	if third := a.waitForJob(a.Write(t.Context(), site.WriteBundleRequest{})); third.State != "done" {
+	if third := a.waitForJob(a.Write(t.Context(), operations.WriteBundleRequest{})); third.State != "done" {
 		t.Errorf("the next one: %+v", third)
 	}
 }

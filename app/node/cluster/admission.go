@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/backend/site/storewatch"
 	"holdfast/sync/enrol"
 )
@@ -146,7 +147,7 @@ func (r *Replica) similarNames(name string, except record.ID) []string {
 // Invite creates an invite for one device, with its text and QR code; the site defaults to the operator's. A device that is not a
 // sync node needs a grant or the recovery key; see inviteOffline. It fails if the operator may not invite, the person is inactive or
 // the site is closed.
-func (s *Service) Invite(ctx context.Context, request site.InviteRequest) (site.Invite, error) {
+func (s *Service) Invite(ctx context.Context, request operations.InviteRequest) (operations.Invite, error) {
 	const op = "program.Invite"
 	actor := s.replica.operator(ctx)
 	principal, _ := site.PrincipalFrom(ctx)
@@ -158,32 +159,32 @@ func (s *Service) Invite(ctx context.Context, request site.InviteRequest) (site.
 		ValidFor: time.Duration(request.Hours) * time.Hour, IssuedWith: principal.Credential,
 	}
 	if err := s.replica.Desk.Records().RequireOpenSite(op, requested.Site); err != nil {
-		return site.Invite{}, err
+		return operations.Invite{}, err
 	}
 	if request.Person != "" {
 		id, err := site.ParseID(strings.TrimSpace(request.Person))
 		if err != nil {
-			return site.Invite{}, err
+			return operations.Invite{}, err
 		}
 		if s.replica.Desk.IsInactive(id) {
-			return site.Invite{}, errInactiveInvitee(op)
+			return operations.Invite{}, errInactiveInvitee(op)
 		}
 		requested.Person = id
 	}
 	invite, err := s.issueInvite(ctx, requested, strings.TrimSpace(request.RecoveryKey))
 	if err != nil {
-		return site.Invite{}, err
+		return operations.Invite{}, err
 	}
 	text, err := invite.Text()
 	if err != nil {
-		return site.Invite{}, err
+		return operations.Invite{}, err
 	}
 	picture, err := invite.QR()
 	if err != nil {
-		return site.Invite{}, err
+		return operations.Invite{}, err
 	}
 	id := invite.ID()
-	return site.Invite{
+	return operations.Invite{
 		ID: hex.EncodeToString(id[:]), Text: text,
 		QRPNG: base64.StdEncoding.EncodeToString(picture), Role: string(invite.Role), Expires: invite.Expires, Addresses: invite.Addresses,
 	}, nil
@@ -260,20 +261,20 @@ func (s *Service) WithdrawInvite(ctx context.Context, id string) error {
 }
 
 // Invites returns the invites that this device created, without withdrawn and lapsed ones, newest first.
-func (s *Service) Invites(ctx context.Context) ([]site.Invite, error) {
+func (s *Service) Invites(ctx context.Context) ([]operations.Invite, error) {
 	if s.ledger == nil {
-		return []site.Invite{}, nil
+		return []operations.Invite{}, nil
 	}
 	issued, err := s.ledger.List(ctx)
 	if err != nil {
 		return nil, err
 	}
-	invites := make([]site.Invite, 0, len(issued))
+	invites := make([]operations.Invite, 0, len(issued))
 	for _, i := range issued {
 		if i.Withdrawn || s.replica.hasLapsed(i) {
 			continue
 		}
-		view := site.Invite{
+		view := operations.Invite{
 			ID: hex.EncodeToString(i.ID[:]), Person: s.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires,
 			Addresses: []string{},
 		}

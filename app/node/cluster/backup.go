@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/backup"
 	"holdfast/sync/syncer"
 )
@@ -20,18 +20,18 @@ const lastBackupKey = "backup/last"
 // Backup writes what this device holds, except damaged attachments, to a file encrypted to the recovery key, and verifies the file by
 // restoring it. It then saves it as the newest backup and tells the cluster which commits it covers. It fails without the permission to
 // manage the cluster, for a relative path, without a recovery key, or while another backup runs.
-func (s *Service) Backup(ctx context.Context, file string) (site.Backup, error) {
+func (s *Service) Backup(ctx context.Context, file string) (operations.Backup, error) {
 	const op = "program.Backup"
 	if err := s.checkMayManage(ctx, op); err != nil {
-		return site.Backup{}, err
+		return operations.Backup{}, err
 	}
 	if !filepath.IsAbs(file) {
-		return site.Backup{}, fault.New(
+		return operations.Backup{}, fault.New(
 			fault.Invalid, op, i18n.T("cluster.backupPath", "Enter an absolute path for the backup, such as /mnt/backup/holdfast.age."),
 		)
 	}
 	if !s.backupMu.TryLock() {
-		return site.Backup{}, fault.New(fault.Unavailable, op, backup.AlreadyRunning)
+		return operations.Backup{}, fault.New(fault.Unavailable, op, backup.AlreadyRunning)
 	}
 	defer s.backupMu.Unlock()
 	return BackupSource{s}.createAndRecord(ctx, file, func(request backup.Request) (backup.Result, error) {
@@ -87,18 +87,18 @@ func (b BackupSource) recipient() (ed25519.PublicKey, error) {
 type backupCreator = func(backup.Request) (backup.Result, error)
 
 // BackUp waits for a manual backup to finish, calls create, and records the result as Backup does.
-func (b BackupSource) BackUp(ctx context.Context, location string, create backupCreator) (site.Backup, error) {
+func (b BackupSource) BackUp(ctx context.Context, location string, create backupCreator) (operations.Backup, error) {
 	b.service.backupMu.Lock()
 	defer b.service.backupMu.Unlock()
 	return b.createAndRecord(ctx, location, create)
 }
 
 // createAndRecord calls create, saves the result as the newest backup and announces it. The caller holds backupMu.
-func (b BackupSource) createAndRecord(ctx context.Context, file string, create backupCreator) (site.Backup, error) {
+func (b BackupSource) createAndRecord(ctx context.Context, file string, create backupCreator) (operations.Backup, error) {
 	a, replica := b.service, b.service.replica
 	recipient, err := b.recipient()
 	if err != nil {
-		return site.Backup{}, err
+		return operations.Backup{}, err
 	}
 	membership, now := replica.Trust.Membership(), replica.wall().UTC()
 	result, err := create(backup.Request{
@@ -110,16 +110,16 @@ func (b BackupSource) createAndRecord(ctx context.Context, file string, create b
 		},
 	})
 	if err != nil {
-		return site.Backup{}, err
+		return operations.Backup{}, err
 	}
-	view := site.Backup{
+	view := operations.Backup{
 		File: file, At: now, Bytes: result.Bytes, Files: result.Blobs, Waiting: int(result.Head.Pending),
 		Spaces: len(result.Head.Frontiers),
 	}
 	view.DamagedFiles = result.Damaged
 	raw, err := json.Marshal(view)
 	if err != nil {
-		return site.Backup{}, err
+		return operations.Backup{}, err
 	}
 	if err := replica.Store.SetMeta(ctx, lastBackupKey, raw); err != nil {
 		return view, err
@@ -135,12 +135,12 @@ func (b BackupSource) createAndRecord(ctx context.Context, file string, create b
 const BackupTrialFolder = "backup-trial"
 
 // lastBackup returns this device's newest verified backup, or nil.
-func (s *Service) lastBackup() *site.Backup {
+func (s *Service) lastBackup() *operations.Backup {
 	raw, err := s.replica.Store.Meta(lastBackupKey)
 	if err != nil || raw == nil {
 		return nil
 	}
-	view := &site.Backup{}
+	view := &operations.Backup{}
 	if json.Unmarshal(raw, view) != nil {
 		return nil
 	}

@@ -15,16 +15,17 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
 // Devices returns all devices of the cluster, sorted by name.
-func (s *Service) Devices(context.Context) ([]site.Device, error) {
+func (s *Service) Devices(context.Context) ([]operations.Device, error) {
 	rows, err := s.replica.deviceRows()
 	if err != nil {
 		return nil, err
 	}
-	devices, lastSeen := make([]site.Device, 0, len(rows)), s.lastExchanges()
+	devices, lastSeen := make([]operations.Device, 0, len(rows)), s.lastExchanges()
 	for _, row := range rows {
 		state, err := s.replica.Store.View(row.ID)
 		if err != nil {
@@ -33,7 +34,7 @@ func (s *Service) Devices(context.Context) ([]site.Device, error) {
 		if state == nil { // the list may lag behind a parked creation
 			continue
 		}
-		device := site.Device{
+		device := operations.Device{
 			NamedID: site.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(identity.FieldRole).AsText(),
 			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(),
 			Revoked:   revocationText(state.Shown(identity.FieldRevoked).AsText()),
@@ -116,7 +117,7 @@ func (s *Service) lastExchanges() map[record.DeviceID]*time.Time {
 
 // Revoke saves the edit that revokes a device; it takes effect when committed, and for a provisional device at once. It fails for this
 // device itself, or if the operator may not revoke devices.
-func (s *Service) Revoke(ctx context.Context, id string, request site.RevokeDeviceRequest) error {
+func (s *Service) Revoke(ctx context.Context, id string, request operations.RevokeDeviceRequest) error {
 	const op = "program.ShutOut"
 	device, err := record.ParseDevice(id)
 	if err != nil {

@@ -12,14 +12,14 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
 // SetSites assigns a device to its home site and further sites, and saves nothing if they are unchanged. It fails without the permission to
 // manage the cluster, and for an unknown device, an invalid site code or too many sites. When the edit reaches the
 // device, it renews its certificate and joins or leaves spaces without a restart.
-func (s *Service) SetSites(ctx context.Context, id string, request site.DeviceSitesRequest) error {
+func (s *Service) SetSites(ctx context.Context, id string, request operations.DeviceSitesRequest) error {
 	const op = "program.SetSites"
 	state, err := s.deviceToManage(ctx, op, id)
 	if err != nil {

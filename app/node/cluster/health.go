@@ -13,16 +13,17 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 )
 
 // ClusterHealth returns the past recoveries, the state of the recovery key and backup, and this service's warnings, such as a halted
 // node, diverged histories or cloned devices. The API adds the membership, backup-age and device checks.
-func (s *Service) ClusterHealth(ctx context.Context) (site.ClusterHealth, error) {
+func (s *Service) ClusterHealth(ctx context.Context) (operations.ClusterHealth, error) {
 	replica := s.replica
-	health := site.ClusterHealth{
-		Recoveries: []site.Recovery{},
+	health := operations.ClusterHealth{
+		Recoveries: []operations.Recovery{},
 		MakesKeys:  s.issuer != nil,
 		Backup:     s.lastBackup(),
 		BackupFile: s.suggestBackupFile(),
@@ -33,7 +34,7 @@ func (s *Service) ClusterHealth(ctx context.Context) (site.ClusterHealth, error)
 		founder, _ := replica.Tables.Row(record.ID(statement.Founder))
 		health.Recoveries = append(
 			health.Recoveries,
-			site.Recovery{
+			operations.Recovery{
 				Generation: generation.Name(statement.Generation), At: time.Unix(statement.Begun, 0).UTC(), Device: founder.Title,
 			},
 		)

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -115,7 +115,7 @@ func (s *Service) admitOffline(ctx context.Context, a enrol.Admission) error {
 }
 
 // describeAdmission adds to a device's API form whether it may admit spare laptops and, if it joined without a node, who admitted it.
-func (r *Replica) describeAdmission(device *site.Device, state *record.State) {
+func (r *Replica) describeAdmission(device *operations.Device, state *record.State) {
 	if device.MayAdmit = state.Shown(identity.FieldMayAdmit).AsFlag(); device.MayAdmit {
 		if grant, _ := r.usableGrant(record.DeviceID(state.ID)); grant != nil {
 			device.MayAdmitUntil = new(grant.ExpiresAt().UTC())

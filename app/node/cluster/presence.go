@@ -31,7 +31,7 @@ func newPresenceService(service *Service) *presenceService {
 
 // Announce records that a person has a record open, is typing or has left, and tells the peers if that is news. It returns the other people
 // who have the record open.
-func (s *presenceService) Announce(state *record.State, user record.ID, signal presence.Signal) []site.Viewer {
+func (s *presenceService) Announce(state *record.State, user record.ID, signal presence.Signal) []presence.Person {
 	now := s.service.wall()
 	s.users.Store(s.service.device.ID(), user)
 	s.announce(state.Space, state.ID, s.tracker.HandleLocal(state.ID, signal, now))
@@ -41,12 +41,12 @@ func (s *presenceService) Announce(state *record.State, user record.ID, signal p
 			people[person] = people[person] || viewer.IsTyping
 		}
 	}
-	present := make([]site.Viewer, 0, len(people))
+	present := make([]presence.Person, 0, len(people))
 	for person, writes := range people {
-		present = append(present, site.Viewer{Person: person, Writes: writes})
+		present = append(present, presence.Person{ID: person, Writes: writes})
 	}
-	slices.SortFunc(present, func(a, b site.Viewer) int {
-		return cmp.Compare(strings.ToLower(a.Person.String()), strings.ToLower(b.Person.String()))
+	slices.SortFunc(present, func(a, b presence.Person) int {
+		return cmp.Compare(strings.ToLower(a.ID.String()), strings.ToLower(b.ID.String()))
 	})
 	return present
 }

@@ -25,6 +25,7 @@ import (
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 	"holdfast/backend/site/broadcast"
+	"holdfast/backend/site/presence"
 	"holdfast/backend/site/readmarks"
 	"holdfast/sync/enrol"
 	"holdfast/sync/lostcommit"
@@ -416,7 +417,7 @@ func (s *Service) Syncer() *syncer.Syncer { return s.syncer }
 func (s *Service) Listener() *transport.Listener { return s.listener }
 
 // Presence returns the service that tells who else has a record open.
-func (s *Service) Presence() site.Presence { return s.presence }
+func (s *Service) Presence() presence.Announcer { return s.presence }
 
 // Generation returns the generation of the Raft cluster that this device is a member of, or 0 if that was never recovered.
 func (s *Service) Generation() uint64 { return s.place.Generation }

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/scheduler"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // maxCauseLength keeps a sample below the size that devices accept.
@@ -32,7 +32,7 @@ func (m *Monitor) ownJobs() (jobs []health.Job) {
 }
 
 // NodeJobs returns the results that the other nodes have shared recently.
-func (m *Monitor) NodeJobs() (jobs []site.BackgroundJob) {
+func (m *Monitor) NodeJobs() (jobs []operations.BackgroundJob) {
 	nodes, _ := m.Cluster.Nodes() // the health report shows that error
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -42,7 +42,7 @@ func (m *Monitor) NodeJobs() (jobs []site.BackgroundJob) {
 			continue
 		}
 		for _, result := range seen.Jobs {
-			job := site.BackgroundJob{
+			job := operations.BackgroundJob{
 				Name: result.Name, Node: node.ID, Failures: result.Failures,
 				Label: i18n.T("jobs.onNode", "{{.job}} on {{.node}}", "job", m.Scheduler.Label(result.Name), "node", node.Name),
 			}

@@ -52,7 +52,12 @@ type Monitor struct {
 	roundMu  sync.Mutex
 	streaks  health.Streaks
 	failures health.Failures
+
+	reportedBackup atomic.Pointer[time.Time]
 }
+
+// ReportedBackup returns the time of the newest backup that any node has reported, or nil before the first evaluation.
+func (m *Monitor) ReportedBackup() *time.Time { return m.reportedBackup.Load() }
 
 // New returns a monitor that receives samples and answers the routes of APIModule. It sends and raises nothing until its Job runs.
 func New(c Config) *Monitor {
@@ -148,7 +153,7 @@ func (m *Monitor) logChanges(report health.Report, own *health.Sample) {
 }
 
 // evaluate returns the health of the cluster. A node first measures itself, and also returns that sample; other devices return nil.
-// It also updates site.ReportedBackup.
+// It also updates ReportedBackup.
 func (m *Monitor) evaluate() (report *health.Report, own *health.Sample, err error) {
 	nodes, err := m.Cluster.Nodes()
 	if err == nil && m.Cluster.Replica().IsNode() {
@@ -172,7 +177,7 @@ func (m *Monitor) evaluate() (report *health.Report, own *health.Sample, err err
 		}
 	}
 	report = health.Evaluate(nodes)
-	site.SiteCache[site.ReportedBackup](m.Services).Store(new(report.LastBackup))
+	m.reportedBackup.Store(new(report.LastBackup))
 	return report, own, nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 const (
@@ -20,7 +21,7 @@ const (
 
 // RetryNodeJob asks another node to run its failed job again, and waits until it reports a new result. It fails with fault.Unavailable
 // if none arrives within retryTimeout.
-func (m *Monitor) RetryNodeJob(ctx context.Context, person record.ID, failed site.BackgroundJob) error {
+func (m *Monitor) RetryNodeJob(ctx context.Context, person record.ID, failed operations.BackgroundJob) error {
 	const op = "healthmonitor.RetryNodeJob"
 	node, err := site.ParseID(failed.Node)
 	if err != nil {

@@ -23,6 +23,7 @@ import (
 	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 const drawing = "The switch is in rack 4."
@@ -118,7 +119,7 @@ func (o *office) stop(device *apptest.App) {
 
 func (o *office) failsHealthCheck() bool {
 	o.runRounds()
-	checks := apptest.Get[site.ClusterHealth](o.t, o.ana, "/sync/care").Checks
+	checks := apptest.Get[operations.ClusterHealth](o.t, o.ana, "/sync/care").Checks
 	return slices.ContainsFunc(checks, func(c site.Check) bool { return c.Name == "outage_readiness" && !c.OK && c.About == o.plan })
 }
 

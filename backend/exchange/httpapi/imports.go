@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/web"
 )
 
@@ -19,7 +19,7 @@ type ImportPath struct {
 	ID string `path:"id"`
 }
 
-type beginImportInput struct{ Body site.ImportRequest }
+type beginImportInput struct{ Body imports.ImportRequest }
 
 type chunkInput struct {
 	ImportPath
@@ -38,7 +38,7 @@ type planInput struct {
 	ImportPath
 	Body struct {
 		Mapping string `json:"mapping,omitempty" doc:"YAML or JSON; defaults to the mapping in use, or the built-in one"`
-		site.ImportCorrections
+		imports.ImportCorrections
 	}
 }
 
@@ -70,78 +70,80 @@ func (s routes) registerImportsAndExport(router *web.Router) {
 
 // withImport calls act with the import and export service, and then responds with the state of the import id. op names the operation in
 // errors.
-func (s routes) withImport(ctx context.Context, op, id string, act func(site.Exchange) error) (*web.Body[site.Import], error) {
-	v, err := s.Services(ctx, op)
+func (s routes) withImport(ctx context.Context, op, id string, act func(*imports.Imports) error) (*web.Body[imports.Import], error) {
+	im, err := s.imports(ctx, op)
 	if err != nil {
 		return nil, err
 	}
-	if err := act(v.Exchange); err != nil {
+	if err := act(im); err != nil {
 		return nil, err
 	}
-	return web.Respond(v.Exchange.Import(id))
+	return web.Respond(im.Import(id))
 }
 
 // beginImport registers a file that is about to be uploaded, and returns the new import.
-func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*web.Body[site.Import], error) {
-	v, err := s.Services(ctx, "api.beginImport")
+func (s routes) beginImport(ctx context.Context, in *beginImportInput) (*web.Body[imports.Import], error) {
+	im, err := s.imports(ctx, "api.beginImport")
 	if err != nil {
 		return nil, err
 	}
-	return web.Respond(v.Exchange.Begin(ctx, in.Body))
+	return web.Respond(im.Begin(ctx, in.Body))
 }
 
 // importChunk appends a chunk to an import's file. A chunk larger than limit.BlobChunkBytes is rejected.
-func (s routes) importChunk(ctx context.Context, in *chunkInput) (*web.Body[site.Import], error) {
+func (s routes) importChunk(ctx context.Context, in *chunkInput) (*web.Body[imports.Import], error) {
 	if len(in.Body.Data) > limit.BlobChunkBytes {
 		return nil, fault.New(
 			fault.Invalid, "api.importChunk",
 			i18n.T("exchange.chunkTooLarge", "A file chunk can be at most {{.limit}} KiB.", "limit", limit.BlobChunkBytes>>10),
 		)
 	}
-	return s.withImport(ctx, "api.importChunk", in.ID, func(x site.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
+	return s.withImport(ctx, "api.importChunk", in.ID, func(x *imports.Imports) error {
+		return x.Chunk(ctx, in.ID, in.Number, in.Body.Data)
+	})
 }
 
 // planImport starts a dry run of the uploaded file with a mapping and the user's corrections, and returns the import's state.
-func (s routes) planImport(ctx context.Context, in *planInput) (*web.Body[site.Import], error) {
-	return s.withImport(ctx, "api.planImport", in.ID, func(x site.Exchange) error {
+func (s routes) planImport(ctx context.Context, in *planInput) (*web.Body[imports.Import], error) {
+	return s.withImport(ctx, "api.planImport", in.ID, func(x *imports.Imports) error {
 		return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections)
 	})
 }
 
 type layoutInput struct {
 	ImportPath
-	Body site.ImportCorrections
+	Body imports.ImportCorrections
 }
 
-func (s routes) previewLayout(ctx context.Context, in *layoutInput) (*web.Body[site.ImportTable], error) {
-	v, err := s.Services(ctx, "api.previewLayout")
+func (s routes) previewLayout(ctx context.Context, in *layoutInput) (*web.Body[imports.ImportTable], error) {
+	im, err := s.imports(ctx, "api.previewLayout")
 	if err != nil {
 		return nil, err
 	}
-	return web.Respond(v.Exchange.Layout(ctx, in.ID, in.Body))
+	return web.Respond(im.Layout(ctx, in.ID, in.Body))
 }
 
-func (s routes) previewOutcome(ctx context.Context, in *layoutInput) (*web.Body[site.ImportPlan], error) {
-	v, err := s.Services(ctx, "api.previewOutcome")
+func (s routes) previewOutcome(ctx context.Context, in *layoutInput) (*web.Body[imports.ImportPlan], error) {
+	im, err := s.imports(ctx, "api.previewOutcome")
 	if err != nil {
 		return nil, err
 	}
-	return web.Respond(v.Exchange.Outcome(ctx, in.ID, in.Body))
+	return web.Respond(im.Outcome(ctx, in.ID, in.Body))
 }
 
 // runImport starts importing a planned file in the background, and returns the import's state.
-func (s routes) runImport(ctx context.Context, in *ImportPath) (*web.Body[site.Import], error) {
-	return s.withImport(ctx, "api.runImport", in.ID, func(x site.Exchange) error { return x.Run(ctx, in.ID) })
+func (s routes) runImport(ctx context.Context, in *ImportPath) (*web.Body[imports.Import], error) {
+	return s.withImport(ctx, "api.runImport", in.ID, func(x *imports.Imports) error { return x.Run(ctx, in.ID) })
 }
 
 // cancelImport stops an import and returns its state. Records that were already imported remain.
-func (s routes) cancelImport(ctx context.Context, in *ImportPath) (*web.Body[site.Import], error) {
-	return s.withImport(ctx, "api.cancelImport", in.ID, func(x site.Exchange) error { return x.Cancel(in.ID) })
+func (s routes) cancelImport(ctx context.Context, in *ImportPath) (*web.Body[imports.Import], error) {
+	return s.withImport(ctx, "api.cancelImport", in.ID, func(x *imports.Imports) error { return x.Cancel(in.ID) })
 }
 
 // getImport returns an import's current state, for polling.
-func (s routes) getImport(ctx context.Context, in *ImportPath) (*web.Body[site.Import], error) {
-	return s.withImport(ctx, "api.getImport", in.ID, func(site.Exchange) error { return nil })
+func (s routes) getImport(ctx context.Context, in *ImportPath) (*web.Body[imports.Import], error) {
+	return s.withImport(ctx, "api.getImport", in.ID, func(*imports.Imports) error { return nil })
 }
 
 type exportInput struct {
@@ -150,11 +152,11 @@ type exportInput struct {
 
 // export streams all records as a JSON Lines download, followed by the attachments unless files is false.
 func (s routes) export(ctx context.Context, in *exportInput) (*huma.StreamResponse, error) {
-	v, err := s.Services(ctx, "api.export")
+	im, err := s.imports(ctx, "api.export")
 	if err != nil {
 		return nil, err
 	}
 	return web.Download("application/x-ndjson", "holdfast.jsonl", func(ctx context.Context, w io.Writer) error {
-		return v.Exchange.Export(ctx, w, in.Files)
+		return im.Export(ctx, w, in.Files)
 	}), nil
 }

@@ -2,16 +2,20 @@
 package httpapi
 
 import (
+	"context"
+
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
-// Module returns what import and export add to the API.
-func Module() web.Module {
+// Module returns what import and export add to the API. current returns the imports of the open site, or nil. It is not called if the
+// routes are only described.
+func Module(current func() *imports.Imports) web.Module {
 	return web.Module{
-		Routes:  register,
+		Routes:  func(router *web.Router, s *web.Server) { routes{s, current}.register(router) },
 		Classes: routeClasses,
 		Exports: map[string]string{"export": policy.RecordExport},
 	}
@@ -23,11 +27,24 @@ func Extension() site.Extension {
 }
 
 // routes carries the handlers of this package.
-type routes struct{ *web.Server }
+type routes struct {
+	*web.Server
+	current func() *imports.Imports
+}
+
+// imports returns the site's imports. It fails as web.Server.Services does.
+func (s routes) imports(ctx context.Context, op string) (*imports.Imports, error) {
+	if _, err := s.Services(ctx, op); err != nil {
+		return nil, err
+	}
+	if im := s.current(); im != nil {
+		return im, nil
+	}
+	return nil, s.NoSiteError(op) // the site was closed in between
+}
 
 // register registers the import and export routes.
-func register(router *web.Router, server *web.Server) {
-	s := routes{server}
+func (s routes) register(router *web.Router) {
 	s.registerImportsAndExport(router)
 	s.registerUndo(router)
 }

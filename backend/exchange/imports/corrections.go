@@ -6,13 +6,12 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
 )
 
 // applyCorrections returns the mapping with the user's corrections to its kind, key, columns, values and answers; an empty field name
 // unmaps a column. Choosing another kind discards everything but the answers, so that the mapping is suggested anew. An answer to an
 // unknown question is fault.Invalid.
-func applyCorrections(mapping exchange.TableMapping, corrections *site.ImportCorrections) (exchange.TableMapping, error) {
+func applyCorrections(mapping exchange.TableMapping, corrections *ImportCorrections) (exchange.TableMapping, error) {
 	if corrections.Kind != "" && corrections.Kind != mapping.Kind {
 		mapping = exchange.TableMapping{Kind: corrections.Kind, Answers: mapping.Answers}
 	}

@@ -20,15 +20,15 @@ const textRunesMax = 200
 
 // formatDifferences lists, for the API, the fields whose value in the imported file differs from the existing record's, with both
 // values as display text.
-func (im *Imports) formatDifferences(s *exchange.Summary) []site.ImportDifference {
-	var result []site.ImportDifference
+func (im *Imports) formatDifferences(s *exchange.Summary) []ImportDifference {
+	var result []ImportDifference
 	for _, difference := range s.Differences {
 		kind, known := im.config.Kinds().Kind(difference.Kind)
 		if !known {
 			continue
 		}
 		field, _ := kind.Field(difference.Field)
-		view := site.ImportDifference{
+		view := ImportDifference{
 			Record: site.Ref{ID: difference.Record.String(), Kind: difference.Kind, Title: difference.Title}, Field: difference.Field,
 			Label: field.Label, Type: string(field.Type),
 			Here:  im.formatValue(s, difference.Kind, field, difference.Here),
@@ -60,7 +60,7 @@ func (im *Imports) distinction(s *exchange.Summary, id record.ID) string {
 }
 
 // nameCurrencies adds the currency to each side of a difference that has an amount.
-func (im *Imports) nameCurrencies(view *site.ImportDifference, kind *record.Kind, difference *exchange.Difference) {
+func (im *Imports) nameCurrencies(view *ImportDifference, kind *record.Kind, difference *exchange.Difference) {
 	currencies := im.config.Configuration().Currencies
 	own := currencies.Base
 	state, _ := im.config.Store.View(difference.Record) // the plan has just read it

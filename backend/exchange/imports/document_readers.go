@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
 )
 
 // questionReaders asks who may read the new pages of a source whose permissions cannot be read. Articles and runbooks cannot be restricted
@@ -30,7 +29,7 @@ func (d *documentSource) isForPortal(p *page) bool {
 }
 
 // requireReaders fails while the question about the readers is open. documents may be nil.
-func requireReaders(documents *site.ImportDocuments) error {
+func requireReaders(documents *ImportDocuments) error {
 	if !documents.LacksReaders() {
 		return nil
 	}

@@ -46,14 +46,14 @@ var (
 
 // page is a converted document and what the import does with it.
 type page struct {
-	site.ImportPage
+	ImportPage
 	source  *document.Page
 	number  int // counted from 1
 	version pagematch.Page
 	files   []pageFile
 	fileIDs map[string]record.ID // by path
 
-	outline   []site.ImportOutlineLine
+	outline   []ImportOutlineLine
 	isLeftOut bool
 
 	id      record.ID
@@ -69,9 +69,9 @@ type pageFile struct {
 }
 
 // newPage returns a page without an id. It has an outcome only if it cannot be imported.
-func newPage(converted *document.Page, number int, options *site.ImportDocuments) *page {
+func newPage(converted *document.Page, number int, options *ImportDocuments) *page {
 	source, outline := withAnswers(*converted, options.PageAnswers)
-	p := &page{source: source, number: number, fileIDs: map[string]record.ID{}, ImportPage: site.ImportPage{
+	p := &page{source: source, number: number, fileIDs: map[string]record.ID{}, ImportPage: ImportPage{
 		Path: source.Path, Title: source.Title, Restricted: source.Restricted, Warnings: source.Warnings,
 	}}
 	p.outline, p.isLeftOut = outline, options.PageAnswers["page:"+p.Path] == "skip"
@@ -104,7 +104,7 @@ func newPage(converted *document.Page, number int, options *site.ImportDocuments
 // provisionalText returns the Markdown of a document before the pages have their addresses.
 func (p *page) provisionalText(source *document.Page, kind string) string {
 	text := source.Markdown(func(string) string { return knowledge.AddressPrefix + record.ID{}.String() }, p.fileAddress)
-	if kind == site.ImportRunbook {
+	if kind == ImportRunbook {
 		return markdown.ForFile(text)
 	}
 	return text

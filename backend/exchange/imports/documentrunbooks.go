@@ -166,7 +166,7 @@ func (t *runbookTarget) save(ctx context.Context, summary *exchange.Summary, sto
 		if p.exists {
 			summary.Change++
 		} else {
-			summary.Create[site.ImportRunbook]++
+			summary.Create[ImportRunbook]++
 		}
 	}
 	return nil

@@ -16,13 +16,12 @@ import (
 	"holdfast/backend/exchange/pagematch"
 	"holdfast/backend/format/document"
 	"holdfast/backend/itsm/knowledge"
-	"holdfast/backend/site"
 )
 
 // documentSource turns converted documents into articles or runbooks.
 type documentSource struct {
 	*Imports
-	view     site.ImportDocuments
+	view     ImportDocuments
 	pages    []*page
 	byPath   map[string]*page
 	items    []exchange.Item // those that Next has not returned yet
@@ -45,10 +44,10 @@ type pageTarget interface {
 }
 
 // openDocuments makes s read the job's upload as documents. The corrections are kept in the job.
-func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, corrections *site.ImportCorrections) error {
+func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, corrections *ImportCorrections) error {
 	d := &documentSource{Imports: im, byPath: map[string]*page{}, queued: map[record.Hash]bool{}}
-	d.view = site.ImportDocuments{
-		Kind: cmp.Or(j.request.Kind, knowledge.Article), Pages: []site.ImportPage{}, Skipped: []site.ImportSkippedFile{},
+	d.view = ImportDocuments{
+		Kind: cmp.Or(j.request.Kind, knowledge.Article), Pages: []ImportPage{}, Skipped: []ImportSkippedFile{},
 		PageAnswers: map[string]string{},
 	}
 	if earlier := j.view.Documents; earlier != nil {
@@ -65,13 +64,13 @@ func (im *Imports) openDocuments(ctx context.Context, j *job, s *source, correct
 	if err != nil {
 		return err
 	}
-	im.update(j, func(view *site.Import) { view.Documents = new(d.view) })
+	im.update(j, func(view *Import) { view.Documents = new(d.view) })
 	collection, err := readDocuments(ctx, s.file, j.request)
 	if err != nil {
 		return err
 	}
 	for _, skipped := range collection.Skipped {
-		d.view.Skipped = append(d.view.Skipped, site.ImportSkippedFile{Path: skipped.Path, Reason: skipped.Reason})
+		d.view.Skipped = append(d.view.Skipped, ImportSkippedFile{Path: skipped.Path, Reason: skipped.Reason})
 	}
 	existing, err := target.existing(ctx, collection.Pages)
 	if err != nil {
@@ -133,7 +132,7 @@ func (d *documentSource) chooseTarget() (pageTarget, error) {
 	switch d.view.Kind {
 	case knowledge.Article:
 		return &articleTarget{d, map[record.ID]*storedArticle{}}, nil
-	case site.ImportRunbook:
+	case ImportRunbook:
 		d.runbooks = &runbookTarget{documentSource: d}
 		return d.runbooks, d.requireRunbookRights()
 	}
@@ -235,6 +234,6 @@ func (d *documentSource) finish(ctx context.Context, j *job, summary *exchange.S
 	for _, p := range d.pages {
 		d.view.Pages = append(d.view.Pages, p.ImportPage)
 	}
-	d.update(j, func(view *site.Import) { view.Documents = new(d.view) })
+	d.update(j, func(view *Import) { view.Documents = new(d.view) })
 	return nil
 }

@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/format/document"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/knowledge"
-	"holdfast/backend/site"
 )
 
 // documentExtensions omits .txt, .xml and .xls, which tables and inventories use.
@@ -26,13 +25,13 @@ func IsDocumentName(name string) bool {
 }
 
 // HoldsDocuments reports whether an upload is read as documents.
-func HoldsDocuments(r site.ImportRequest) bool {
-	return r.As == site.ImportAsDocuments || r.As == site.ImportAuto &&
-		(len(r.Files) > 0 || r.Kind == site.ImportRunbook || IsDocumentName(r.Name) && (r.Kind == "" || r.Kind == knowledge.Article))
+func HoldsDocuments(r ImportRequest) bool {
+	return r.As == ImportAsDocuments || r.As == ImportAuto &&
+		(len(r.Files) > 0 || r.Kind == ImportRunbook || IsDocumentName(r.Name) && (r.Kind == "" || r.Kind == knowledge.Article))
 }
 
 // CheckDocumentUpload fails with fault.Invalid if a request has too many documents, or lists files that cannot be imported together.
-func CheckDocumentUpload(r site.ImportRequest) error {
+func CheckDocumentUpload(r ImportRequest) error {
 	rest := r.Size
 	for _, file := range r.Files {
 		if rest -= file.Size; rest < 0 {
@@ -62,10 +61,10 @@ func invalidDocuments(message i18n.Text) error {
 }
 
 // readDocuments splits an upload into its files and converts them. It fails if none of them is a document.
-func readDocuments(ctx context.Context, upload io.ReadSeeker, r site.ImportRequest) (*document.Collection, error) {
+func readDocuments(ctx context.Context, upload io.ReadSeeker, r ImportRequest) (*document.Collection, error) {
 	listed := r.Files
 	if len(listed) == 0 {
-		listed = []site.ImportFile{{Path: r.Name, Size: r.Size}}
+		listed = []ImportFile{{Path: r.Name, Size: r.Size}}
 	}
 	files := make([]document.File, len(listed))
 	for i, file := range listed {
@@ -81,7 +80,7 @@ func readDocuments(ctx context.Context, upload io.ReadSeeker, r site.ImportReque
 	message := i18n.T("imports.noDocuments", "No document can be imported. Choose Word, HTML or Markdown files, or a Confluence export.")
 	if len(collection.Skipped) > 0 {
 		first := collection.Skipped[0]
-		if r.As == site.ImportAuto && len(r.Files) == 0 && !IsDocumentName(first.Path) { // probably a table in a ZIP file
+		if r.As == ImportAuto && len(r.Files) == 0 && !IsDocumentName(first.Path) { // probably a table in a ZIP file
 			if _, err := tabular.Open(upload, tabular.Options{}); err != nil {
 				return nil, err
 			}

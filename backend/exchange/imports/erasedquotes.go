@@ -1,19 +1,15 @@
 package imports
 
-import (
-	"slices"
-
-	"holdfast/backend/site"
-)
+import "slices"
 
 // dropQuotes removes what an ended import shows of its records. After an erasure or a restriction, any of it may be the removed text.
 // Counts and the errors of rejected rows stay.
-func dropQuotes(view *site.Import) {
+func dropQuotes(view *Import) {
 	view.Plan, view.Result = withoutQuotes(view.Plan), withoutQuotes(view.Result)
 	if table := view.Table; table != nil {
-		view.Table = &site.ImportTable{
+		view.Table = &ImportTable{
 			Kind: table.Kind, Tool: table.Tool, Key: table.Key, Columns: slices.Clone(table.Columns), Fields: table.Fields,
-			Words: []site.ImportValueMapping{}, Questions: []site.ImportQuestion{},
+			Words: []ImportValueMapping{}, Questions: []ImportQuestion{},
 		}
 		for i := range view.Table.Columns {
 			view.Table.Columns[i].Samples = []string{}
@@ -21,12 +17,12 @@ func dropQuotes(view *site.Import) {
 	}
 	if view.Documents != nil {
 		documents := *view.Documents
-		documents.Pages = []site.ImportPage{}
+		documents.Pages = []ImportPage{}
 		view.Documents = &documents
 	}
 }
 
-func withoutQuotes(plan *site.ImportPlan) *site.ImportPlan {
+func withoutQuotes(plan *ImportPlan) *ImportPlan {
 	if plan == nil {
 		return nil
 	}

@@ -1,6 +1,9 @@
-package site
+package imports
 
-import "holdfast/backend/core/i18n"
+import (
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
+)
 
 // ImportRequest describes a file that is about to be imported.
 type ImportRequest struct {
@@ -28,7 +31,7 @@ type ImportTable struct {
 	Tool      string               `json:"tool,omitempty" doc:"the tool that exported the table, if its headings identify it"`
 	Key       string               `json:"key,omitempty" doc:"the column that identifies a row"`
 	Columns   []ImportColumn       `json:"columns"`
-	Fields    []Choice             `json:"fields" doc:"the fields to which a column can be mapped"`
+	Fields    []site.Choice        `json:"fields" doc:"the fields to which a column can be mapped"`
 	Words     []ImportValueMapping `json:"words" doc:"the values found for choice fields"`
 	Questions []ImportQuestion     `json:"questions" doc:"ambiguities in the file"`
 
@@ -135,14 +138,14 @@ type ImportWarning struct {
 
 // ImportDifference is a field of an existing record for which the file has a different value.
 type ImportDifference struct {
-	Record Ref    `json:"record"`
-	Field  string `json:"field"`
-	Label  string `json:"label"`
-	Type   string `json:"type" doc:"the field's type"`
-	Day    bool   `json:"day,omitempty" doc:"the field holds a date: both instants are midnight at the site and begin with that date"`
-	Here   string `json:"here" doc:"the current value as text; an instant is in RFC 3339 format"`
-	There  string `json:"there" doc:"the value in the file, in the same format"`
-	Kept   bool   `json:"kept" doc:"the value was edited locally, so it is kept"`
+	Record site.Ref `json:"record"`
+	Field  string   `json:"field"`
+	Label  string   `json:"label"`
+	Type   string   `json:"type" doc:"the field's type"`
+	Day    bool     `json:"day,omitempty" doc:"the field holds a date: both instants are midnight at the site and begin with that date"`
+	Here   string   `json:"here" doc:"the current value as text; an instant is in RFC 3339 format"`
+	There  string   `json:"there" doc:"the value in the file, in the same format"`
+	Kept   bool     `json:"kept" doc:"the value was edited locally, so it is kept"`
 
 	HereCurrency  string `json:"hereCurrency,omitempty" doc:"of an amount"`
 	ThereCurrency string `json:"thereCurrency,omitempty" doc:"of an amount"`
@@ -150,18 +153,18 @@ type ImportDifference struct {
 
 // Import is one import with its progress.
 type Import struct {
-	ID      string       `json:"id"`
-	State   string       `json:"state" enum:"receiving,planning,planned,running,done,cancelled,failed"`
-	Name    string       `json:"name"`
-	Done    int          `json:"done"`
-	Total   int          `json:"total"`
-	Rate    float64      `json:"rate" doc:"records per second"`
-	Plan    *ImportPlan  `json:"plan,omitempty"`
-	Result  *ImportPlan  `json:"result,omitempty"`
-	Problem *Failure     `json:"problem,omitempty"`
-	Columns []string     `json:"columns,omitempty" doc:"csv: the columns of the file"`
-	Mapping string       `json:"mapping,omitempty" doc:"the mapping in use, as YAML"`
-	Table   *ImportTable `json:"table,omitempty" doc:"for csv: the detected structure and mapping"`
+	ID      string        `json:"id"`
+	State   string        `json:"state" enum:"receiving,planning,planned,running,done,cancelled,failed"`
+	Name    string        `json:"name"`
+	Done    int           `json:"done"`
+	Total   int           `json:"total"`
+	Rate    float64       `json:"rate" doc:"records per second"`
+	Plan    *ImportPlan   `json:"plan,omitempty"`
+	Result  *ImportPlan   `json:"result,omitempty"`
+	Problem *site.Failure `json:"problem,omitempty"`
+	Columns []string      `json:"columns,omitempty" doc:"csv: the columns of the file"`
+	Mapping string        `json:"mapping,omitempty" doc:"the mapping in use, as YAML"`
+	Table   *ImportTable  `json:"table,omitempty" doc:"for csv: the detected structure and mapping"`
 
 	Documents *ImportDocuments `json:"documents,omitempty"`
 }

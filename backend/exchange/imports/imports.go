@@ -130,8 +130,8 @@ type jobTable struct {
 
 // job is one import.
 type job struct {
-	request   site.ImportRequest
-	view      site.Import // guarded by Imports.mu
+	request   ImportRequest
+	view      Import // guarded by Imports.mu
 	path      string
 	chunks    int
 	bytes     int64
@@ -197,10 +197,10 @@ const jobsMax = 64
 
 // Begin creates an import job that is ready to receive the file, evicting the oldest idle job if there are too many. It fails with
 // fault.Forbidden without the permission to import.
-func (im *Imports) Begin(ctx context.Context, request site.ImportRequest) (site.Import, error) {
+func (im *Imports) Begin(ctx context.Context, request ImportRequest) (Import, error) {
 	const op = "imports.Begin"
 	if allowed, err := im.config.May(site.ActorFrom(ctx, im.config.Actor).Person, "ticket.import"); err != nil || !allowed {
-		return site.Import{}, errors.Join(
+		return Import{}, errors.Join(
 			err,
 			fault.New(
 				fault.Forbidden, op,
@@ -209,22 +209,22 @@ func (im *Imports) Begin(ctx context.Context, request site.ImportRequest) (site.
 		)
 	}
 	if err := CheckDocumentUpload(request); err != nil {
-		return site.Import{}, err
+		return Import{}, err
 	}
 	id, err := uuid.NewRandom()
 	if err != nil {
-		return site.Import{}, err
+		return Import{}, err
 	}
 	j := &job{
 		request:   request,
 		createdAt: im.config.Wall(),
 		path:      filepath.Join(im.config.Dir, id.String()),
-		view:      site.Import{ID: id.String(), Name: request.Name, State: "receiving"},
+		view:      Import{ID: id.String(), Name: request.Name, State: "receiving"},
 	}
 	im.mu.Lock()
 	defer im.mu.Unlock()
 	if len(im.jobs) >= jobsMax && !im.evictOldest() {
-		return site.Import{}, fault.New(
+		return Import{}, fault.New(
 			fault.Unavailable, op, i18n.T("imports.tooMany", "Too many imports are running. Wait for one to finish, or cancel one."),
 		)
 	}
@@ -306,10 +306,10 @@ func (im *Imports) appendChunk(path string, chunk []byte) error {
 }
 
 // Import returns the state and progress of an import.
-func (im *Imports) Import(id string) (site.Import, error) {
+func (im *Imports) Import(id string) (Import, error) {
 	j, err := im.find(id)
 	if err != nil {
-		return site.Import{}, err
+		return Import{}, err
 	}
 	im.mu.Lock()
 	defer im.mu.Unlock()
@@ -331,15 +331,15 @@ func (im *Imports) IsRunning() bool {
 	return false
 }
 
-// ImportedRecords returns the records that an import stored or found to exist.
-func (im *Imports) ImportedRecords(id string) ([]record.ID, error) {
+// ImportedRecords returns the name of an import's file, and the records that it stored or found to exist.
+func (im *Imports) ImportedRecords(id string) (name string, records []record.ID, err error) {
 	j, err := im.find(id)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
 	im.mu.Lock()
 	defer im.mu.Unlock()
-	return j.imported, nil
+	return j.view.Name, j.imported, nil
 }
 
 // Cancel stops an import, unless it has finished or failed. Records already imported remain.
@@ -362,7 +362,7 @@ func (im *Imports) Cancel(id string) error {
 
 // Plan starts a dry run in the background that reads the whole file with the corrections and mapping, the text of a column mapping; ""
 // keeps the job's current one. Its result, the counts of what would be done and any open questions, is available from Import.
-func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections site.ImportCorrections) error {
+func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections ImportCorrections) error {
 	im = im.forRequest(ctx)
 	corrections.Kind = cmp.Or(corrections.Answers[exchange.QuestionKind], corrections.Kind)
 	return im.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {
@@ -378,7 +378,7 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections sit
 			im.startRowCheck(j, source.survey.Rows)
 		}
 		plan, err := im.dryRun(ctx, j, source, store)
-		im.update(j, func(view *site.Import) {
+		im.update(j, func(view *Import) {
 			view.Plan, view.Mapping, view.Columns, view.Table = plan, source.mapping, source.columns, source.view
 			view.Total = view.Done
 		})
@@ -387,7 +387,7 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections sit
 }
 
 // dryRun returns what importing the source would do. The plan is empty while questions are open, and incomplete after an error.
-func (im *Imports) dryRun(ctx context.Context, j *job, source *source, store *runStore) (plan *site.ImportPlan, err error) {
+func (im *Imports) dryRun(ctx context.Context, j *job, source *source, store *runStore) (plan *ImportPlan, err error) {
 	summary := exchange.NewSummary()
 	if !source.hasOpenQuestions {
 		table := source.view
@@ -411,7 +411,7 @@ func (im *Imports) dryRun(ctx context.Context, j *job, source *source, store *ru
 // that Run leaves them out. It also notes which of the other items get a default restriction. The rows of a table are validated
 // like typed input too, whereas an export, for which table is nil, is restored as it was.
 func (im *Imports) withValidation(
-	ctx context.Context, j *job, source exchange.Source, table *site.ImportTable, hidden *hiddenRecords,
+	ctx context.Context, j *job, source exchange.Source, table *ImportTable, hidden *hiddenRecords,
 ) exchange.Source {
 	j.refused = map[record.ID]i18n.Text{}
 	var newTeams []record.ID
@@ -451,7 +451,7 @@ func (im *Imports) Run(ctx context.Context, id string) error {
 	}
 	return im.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
 		im, store := im.forJob(j)
-		source, err := im.openSource(ctx, j, j.view.Mapping, &site.ImportCorrections{})
+		source, err := im.openSource(ctx, j, j.view.Mapping, &ImportCorrections{})
 		if err != nil {
 			return err
 		}
@@ -487,7 +487,7 @@ func (im *Imports) Run(ctx context.Context, id string) error {
 			err = source.documents.finish(ctx, j, &summary, store)
 		}
 		im.config.CatchUp(ctx) // Once the import has ended, every script would wait for the lists' backlog.
-		im.update(j, func(view *site.Import) {
+		im.update(j, func(view *Import) {
 			view.Result = im.planOf(&summary)
 			view.Result.Warnings = append(view.Result.Warnings, dryRunWarnings(view.Plan, view.Result)...)
 			j.imported = summary.Records
@@ -520,7 +520,7 @@ func (im *Imports) start(id, state string, from []string, work func(context.Cont
 	im.running.Go(func() {
 		defer cancel()
 		err := work(ctx, j)
-		im.update(j, func(view *site.Import) {
+		im.update(j, func(view *Import) {
 			if applyOutcome(view, err); view.State == "done" || view.State == "cancelled" {
 				j.removeUpload()
 			}
@@ -534,7 +534,7 @@ func (j *job) removeUpload() { _ = os.Remove(j.path) }
 
 // applyOutcome ends a dry run or an import: as planned or done if err is nil, as cancelled if it is context.Canceled, and otherwise as
 // failed. The work itself must not set the state, because clients stop polling at the first final state that they see.
-func applyOutcome(view *site.Import, err error) {
+func applyOutcome(view *Import, err error) {
 	switch {
 	case err == nil && view.State == "planning":
 		view.State = "planned"
@@ -550,7 +550,7 @@ func applyOutcome(view *site.Import, err error) {
 }
 
 // update calls change, while holding mu, to modify the status and progress that the API reports for an import job.
-func (im *Imports) update(j *job, change func(*site.Import)) {
+func (im *Imports) update(j *job, change func(*Import)) {
 	im.mu.Lock()
 	defer im.mu.Unlock()
 	change(&j.view)
@@ -559,7 +559,7 @@ func (im *Imports) update(j *job, change func(*site.Import)) {
 // startRowCheck resets the job's progress to 0 of rows. It is called after the first pass over a table, before each row is checked.
 func (im *Imports) startRowCheck(j *job, rows int) {
 	j.started = im.config.Wall()
-	im.update(j, func(view *site.Import) { view.Done, view.Total, view.Rate = 0, rows, 0 })
+	im.update(j, func(view *Import) { view.Done, view.Total, view.Rate = 0, rows, 0 })
 }
 
 // progress returns a callback that gives way to requests, and then updates the job's count and its mean rate per second.
@@ -567,7 +567,7 @@ func (im *Imports) progress(j *job) func(done int) {
 	return func(done int) {
 		<-im.config.Store.Priority().Open()
 		seconds := im.config.Wall().Sub(j.started).Seconds()
-		im.update(j, func(view *site.Import) {
+		im.update(j, func(view *Import) {
 			view.Done = done
 			if seconds > 0 {
 				view.Rate = float64(done) / seconds
@@ -604,24 +604,24 @@ func (im *Imports) labelsOf(s *exchange.Summary) map[string]i18n.Text {
 }
 
 // planOf converts the summary of a dry run or an import to its API form.
-func (im *Imports) planOf(s *exchange.Summary) *site.ImportPlan {
-	plan := &site.ImportPlan{
+func (im *Imports) planOf(s *exchange.Summary) *ImportPlan {
+	plan := &ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
-		Errors: []site.ImportError{}, Failed: s.ProblemCount, MissingFields: s.MissingFields, LeftOut: s.LeftOut, Kept: s.Kept,
+		Errors: []ImportError{}, Failed: s.ProblemCount, MissingFields: s.MissingFields, LeftOut: s.LeftOut, Kept: s.Kept,
 		Differences: im.formatDifferences(s), DifferenceCount: s.DifferenceCount, Labels: im.labelsOf(s), ReasonCodes: s.ReasonCodes(),
 		Restricted: s.Restricted, ReasonLines: s.ReasonLines,
 	}
 	for _, warning := range s.Warnings {
-		plan.Warnings = append(plan.Warnings, site.ImportWarning(warning))
+		plan.Warnings = append(plan.Warnings, ImportWarning(warning))
 	}
 	for _, match := range s.Matches {
-		plan.Matches = append(plan.Matches, site.ImportMatch{
+		plan.Matches = append(plan.Matches, ImportMatch{
 			Line: match.Line, Kind: match.Kind, Name: match.Name, ID: match.ID.String(), Title: match.Title,
 		})
 	}
 	for _, problem := range s.Problems {
 		_, code, _ := strings.Cut(problem.Reason.ID(), ".")
-		plan.Errors = append(plan.Errors, site.ImportError{Line: problem.Line, Reason: problem.Reason, Code: code})
+		plan.Errors = append(plan.Errors, ImportError{Line: problem.Line, Reason: problem.Reason, Code: code})
 	}
 	return plan
 }

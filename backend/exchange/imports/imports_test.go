@@ -5,8 +5,6 @@ import (
 	"io"
 	"testing"
 	"time"
-
-	"holdfast/backend/site"
 )
 
 // unerasedStore answers the only question that the state of a job depends on.
@@ -16,10 +14,10 @@ func (unerasedStore) Redactions() int { return 0 }
 
 func TestCancelEndsAPlannedImportButNotAFinishedOne(t *testing.T) {
 	for state, want := range map[string]string{"planned": "cancelled", "done": "done", "failed": "failed"} {
-		jobs := map[string]*job{"j": {view: site.Import{State: "receiving"}}}
+		jobs := map[string]*job{"j": {view: Import{State: "receiving"}}}
 		im := &Imports{config: Config{Wall: time.Now, Store: unerasedStore{}}, jobTable: &jobTable{ctx: t.Context(), jobs: jobs}}
 		err := im.start("j", "planning", []string{"receiving"}, func(_ context.Context, j *job) error {
-			im.update(j, func(view *site.Import) { view.State = state })
+			im.update(j, func(view *Import) { view.State = state })
 			return nil
 		})
 		if err != nil {
@@ -47,7 +45,7 @@ func TestOnlyTheOutcomeOfTheWorkEndsAJob(t *testing.T) {
 		{"running", io.ErrUnexpectedEOF, "failed"},
 		{"running", context.Canceled, "cancelled"},
 	} {
-		jobs := map[string]*job{"j": {view: site.Import{State: "receiving"}}}
+		jobs := map[string]*job{"j": {view: Import{State: "receiving"}}}
 		im := &Imports{config: Config{Wall: time.Now, Store: unerasedStore{}}, jobTable: &jobTable{ctx: t.Context(), jobs: jobs}}
 		if err := im.start("j", c.state, []string{"receiving"}, func(context.Context, *job) error { return c.err }); err != nil {
 			t.Fatal(err)

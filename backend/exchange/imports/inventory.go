@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/site"
 )
 
 // formatInventory is the file format of an agent's inventory.
@@ -59,7 +58,7 @@ func readInventories(file io.ReadSeeker) ([]*inventory.Inventory, error) {
 
 // openInventory makes s read the assets that its file creates and updates. It fails with fault.Invalid if the file has a single device
 // that cannot be imported.
-func (im *Imports) openInventory(ctx context.Context, s *source, corrections *site.ImportCorrections) error {
+func (im *Imports) openInventory(ctx context.Context, s *source, corrections *ImportCorrections) error {
 	all, err := readInventories(s.file)
 	if err != nil {
 		return err

@@ -30,13 +30,13 @@ type InventoryResult struct {
 	Changed        bool // an attribute, program or relation of an existing asset changes
 	DetailsChanged bool // ports, levels, counters or components differ
 	Archived       bool // the asset is archived and is left alone
-	Differences    []site.ImportDifference
+	Differences    []ImportDifference
 	Err            error // fault.Invalid; nothing of this inventory is stored
 }
 
 // Inventories returns the importer that acts as the person of v, and sees the records that v shows.
 func Inventories(v *site.Services) *InventoryImporter {
-	im := *v.Exchange.(*Imports)
+	im := *v.Imports.(*Imports)
 	im.config.Actor, im.config.Store = v.Actor, servicesStore{im.config.Store, v.Store}
 	return &InventoryImporter{imports: &im}
 }

@@ -12,7 +12,6 @@ import (
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/site"
 )
 
 // inventorySamplesMax is how many values of a reported field a preview shows.
@@ -21,7 +20,7 @@ const inventorySamplesMax = 3
 // mapInventories treats the reported fields as the columns of a table: it describes them in s, and applies the supplied mapping and its
 // corrections to the rows. It returns the status of new assets, which is status unless the mapping names another.
 func (im *Imports) mapInventories(
-	s *source, all []*inventory.Inventory, status string, corrections *site.ImportCorrections,
+	s *source, all []*inventory.Inventory, status string, corrections *ImportCorrections,
 ) (string, error) {
 	if cmp.Or(corrections.Kind, asset.Asset) != asset.Asset {
 		return "", fault.New(fault.Invalid, "imports.inventory", i18n.T(

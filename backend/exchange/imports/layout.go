@@ -6,12 +6,11 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/site"
 )
 
 // Layout returns how an import's table would be read with the corrections, including the questions that they raise, and leaves the import
 // as it is. It fails with fault.Conflict unless the last dry run has read a table.
-func (im *Imports) Layout(ctx context.Context, id string, corrections site.ImportCorrections) (table site.ImportTable, err error) {
+func (im *Imports) Layout(ctx context.Context, id string, corrections ImportCorrections) (table ImportTable, err error) {
 	err = im.tryCorrections(ctx, id, &corrections, func(_ *Imports, _ *job, s *source, _ *runStore) error {
 		table = *s.view
 		return nil
@@ -20,7 +19,7 @@ func (im *Imports) Layout(ctx context.Context, id string, corrections site.Impor
 }
 
 // Outcome returns the plan that a dry run with the corrections would give, and leaves the import as it is. It fails like Layout.
-func (im *Imports) Outcome(ctx context.Context, id string, corrections site.ImportCorrections) (plan site.ImportPlan, err error) {
+func (im *Imports) Outcome(ctx context.Context, id string, corrections ImportCorrections) (plan ImportPlan, err error) {
 	err = im.tryCorrections(ctx, id, &corrections, func(im *Imports, j *job, s *source, store *runStore) error {
 		planned, err := im.dryRun(ctx, j, s, store)
 		plan = *planned
@@ -31,7 +30,7 @@ func (im *Imports) Outcome(ctx context.Context, id string, corrections site.Impo
 
 // tryCorrections opens an import's table with the corrections, and passes it to read with a copy of the job.
 func (im *Imports) tryCorrections(
-	ctx context.Context, id string, corrections *site.ImportCorrections, read func(*Imports, *job, *source, *runStore) error,
+	ctx context.Context, id string, corrections *ImportCorrections, read func(*Imports, *job, *source, *runStore) error,
 ) error {
 	j, err := im.find(id)
 	if err != nil {

@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/itsm/ticket"
-	"holdfast/backend/site"
 )
 
 // hiddenRecords knows the restricted records that the importing person cannot read, and that a table's rows may correct.
@@ -51,13 +50,13 @@ func listedAs(kind string) string {
 //
 // It also warns of every new row that a member's import would compare with a hidden record that was created by hand. Warning only of the
 // matching row would let an outsider guess that record's name or serial number.
-func (h *hiddenRecords) check(ctx context.Context, item *exchange.Item, table *site.ImportTable, team record.ID) error {
+func (h *hiddenRecords) check(ctx context.Context, item *exchange.Item, table *ImportTable, team record.ID) error {
 	kind, known := h.config.Kinds().Kind(item.Kind)
 	if table == nil || !item.IsNew || item.Referenced || !known {
 		return nil
 	}
 	isUnnumbered := table.Key == ""
-	isMatchedByContent := slices.ContainsFunc(table.Columns, func(c site.ImportColumn) bool {
+	isMatchedByContent := slices.ContainsFunc(table.Columns, func(c ImportColumn) bool {
 		return exchange.IsMatchedByField(kind, c.Field)
 	})
 	if _, isRestrictable := kind.Field(record.FieldRestrictedTo); !isRestrictable || !isUnnumbered && !isMatchedByContent {
@@ -71,7 +70,7 @@ func (h *hiddenRecords) check(ctx context.Context, item *exchange.Item, table *s
 	// Of a record without a number that was restricted from the start, an outsider's desktop has not even a placeholder.
 	wasTyped := slices.ContainsFunc(hidden, func(r hiddenRecord) bool { return !r.isDerived() && (kind.Prefix != "" || r.wasReadable) })
 	if isMatchedByContent && wasTyped || isUnnumbered && len(hidden) > 0 && (wasImported || h.isForOtherTeam(item, team)) {
-		title := max(slices.IndexFunc(table.Columns, func(c site.ImportColumn) bool { return c.Field == kind.Title }), 0)
+		title := max(slices.IndexFunc(table.Columns, func(c ImportColumn) bool { return c.Field == kind.Title }), 0)
 		item.Warnings = append(item.Warnings, exchange.Warning{
 			Cause: exchange.WarnUncompared, Column: table.Columns[title].Name, Count: 1, Sample: item.Title,
 		})

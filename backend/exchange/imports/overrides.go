@@ -7,12 +7,11 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
 )
 
 // reportOverrides warns of the columns whose values the leader would replace, and makes the preview show what it would store instead.
 // The item must be part of a dry run.
-func (im *Imports) reportOverrides(item *exchange.Item, table *site.ImportTable, overridden map[string]record.Value) {
+func (im *Imports) reportOverrides(item *exchange.Item, table *ImportTable, overridden map[string]record.Value) {
 	kind, known := im.config.Kinds().Kind(item.Kind)
 	if len(overridden) == 0 || !known || item.Referenced {
 		return
@@ -25,7 +24,7 @@ func (im *Imports) reportOverrides(item *exchange.Item, table *site.ImportTable,
 		}
 		item.Mutations[i].Value = value
 		field, _ := kind.Field(m.Field)
-		if at := slices.IndexFunc(table.Columns, func(c site.ImportColumn) bool { return c.Field == m.Field }); at >= 0 {
+		if at := slices.IndexFunc(table.Columns, func(c ImportColumn) bool { return c.Field == m.Field }); at >= 0 {
 			item.Warnings = append(item.Warnings, exchange.Warning{
 				Cause: exchange.WarnOverridden, Column: table.Columns[at].Name, Count: 1,
 				Sample: im.formatSample(item.Kind, field, m.Value) + " → " + im.formatSample(item.Kind, field, value),
@@ -44,10 +43,10 @@ func (im *Imports) formatSample(kind string, field record.Definition, value reco
 }
 
 // dryRunWarnings returns the warnings that only a dry run finds, and that the result therefore lacks.
-func dryRunWarnings(plan, result *site.ImportPlan) []site.ImportWarning {
-	return slices.DeleteFunc(slices.Clone(plan.Warnings), func(w site.ImportWarning) bool {
+func dryRunWarnings(plan, result *ImportPlan) []ImportWarning {
+	return slices.DeleteFunc(slices.Clone(plan.Warnings), func(w ImportWarning) bool {
 		isFromDryRun := w.Cause == exchange.WarnOverridden || w.Cause == exchange.WarnUncompared
-		return !isFromDryRun || slices.ContainsFunc(result.Warnings, func(other site.ImportWarning) bool {
+		return !isFromDryRun || slices.ContainsFunc(result.Warnings, func(other ImportWarning) bool {
 			return other.Cause == w.Cause && other.Column == w.Column
 		})
 	})

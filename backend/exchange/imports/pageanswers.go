@@ -8,7 +8,6 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/format/document"
-	"holdfast/backend/site"
 )
 
 // pageAnswer matches the subject of an answer about one page and the answer, joined by a zero byte.
@@ -19,14 +18,14 @@ func headingSubject(number int, path string) string {
 }
 
 // withAnswers returns a copy of a converted page with the chosen headings and title, and its outline if that is doubtful.
-func withAnswers(source document.Page, answers map[string]string) (_ *document.Page, outline []site.ImportOutlineLine) {
+func withAnswers(source document.Page, answers map[string]string) (_ *document.Page, outline []ImportOutlineLine) {
 	lines := source.Outline()
 	for i := range lines {
 		if level, err := strconv.Atoi(answers[headingSubject(i+1, source.Path)]); err == nil {
 			lines[i].Level = level
 		}
 		line := lines[i]
-		outline = append(outline, site.ImportOutlineLine{Number: i + 1, Text: line.Text, Level: line.Level, IsPlain: line.IsPlain})
+		outline = append(outline, ImportOutlineLine{Number: i + 1, Text: line.Text, Level: line.Level, IsPlain: line.IsPlain})
 	}
 	source.SetLevels(lines)
 	if title := answers["title:"+source.Path]; title != "" {

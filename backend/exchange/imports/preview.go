@@ -13,7 +13,7 @@ import (
 )
 
 // formatPreview lists the values of the first new records as they would be stored, in the order of their fields.
-func (im *Imports) formatPreview(s *exchange.Summary) (values []site.ImportDifference) {
+func (im *Imports) formatPreview(s *exchange.Summary) (values []ImportDifference) {
 	for _, item := range s.Preview {
 		kind, known := im.config.Kinds().Kind(item.Kind)
 		if !known {
@@ -26,7 +26,7 @@ func (im *Imports) formatPreview(s *exchange.Summary) (values []site.ImportDiffe
 		created := record.Definition{Name: vocabulary.CreatedAt, Label: "Created", Type: record.TypeInstant}
 		for _, field := range append(slices.Clone(kind.Fields), created) {
 			for _, m := range item.Mutations {
-				view := site.ImportDifference{
+				view := ImportDifference{
 					Record: site.Ref{ID: item.Record.String(), Kind: item.Kind, Title: item.Title}, Field: field.Name, Label: field.Label,
 					Type: string(field.Type), Day: field.Day, There: im.formatValue(s, item.Kind, field, previewValue(field, m)),
 				}

@@ -34,7 +34,7 @@ func (p *undoPlan) undoRunbooks(ctx context.Context, dryRun bool) (count int, ke
 		for _, note := range p.run.Runbooks {
 			file, exists := current[note.ID]
 			keep := func(reason i18n.Text) {
-				ref := site.Ref{ID: note.ID.String(), Kind: site.ImportRunbook, Title: file.title}
+				ref := site.Ref{ID: note.ID.String(), Kind: ImportRunbook, Title: file.title}
 				kept = append(kept, ImportUndoKept{Record: ref, Reason: reason})
 				if holder := p.byID[note.Holder]; holder != nil && holder.archives() {
 					holder.keep(keptInUse)

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"holdfast/backend/exchange"
-	"holdfast/backend/site"
 )
 
 func TestAMappingIsKeptForTheSameHeadings(t *testing.T) {
@@ -69,7 +68,7 @@ func TestCorrectionsChangeWhatTheyName(t *testing.T) {
 		Words:  map[string]exchange.Words{"status": {"a": "new"}},
 	}
 	none := ""
-	got, err := applyCorrections(mapping, &site.ImportCorrections{
+	got, err := applyCorrections(mapping, &ImportCorrections{
 		Key: &none, Columns: map[string]string{"Wer": "", "Wo": "location"}, Words: map[string]map[string]string{"status": {"b": "closed"}},
 		Answers: map[string]string{"dates": "day-first"},
 	})
@@ -83,11 +82,11 @@ func TestCorrectionsChangeWhatTheyName(t *testing.T) {
 	if mapping.Fields["Wer"] != "caller" || mapping.Words["status"]["b"] != "" {
 		t.Errorf("what is kept changed along: %+v", mapping)
 	}
-	if got, err = applyCorrections(mapping, &site.ImportCorrections{Kind: "person"}); err != nil ||
+	if got, err = applyCorrections(mapping, &ImportCorrections{Kind: "person"}); err != nil ||
 		!reflect.DeepEqual(got, exchange.TableMapping{Kind: "person"}) {
 		t.Errorf("for another kind it is %+v, %v", got, err)
 	}
-	if _, err = applyCorrections(mapping, &site.ImportCorrections{Answers: map[string]string{"colour": "red"}}); err == nil {
+	if _, err = applyCorrections(mapping, &ImportCorrections{Answers: map[string]string{"colour": "red"}}); err == nil {
 		t.Error("an answer that nobody asked for is taken")
 	}
 }

@@ -27,7 +27,6 @@ import (
 	"holdfast/backend/format/budget"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/ticket"
-	"holdfast/backend/site"
 )
 
 // source is a file being read, with the mapping that is in use.
@@ -38,7 +37,7 @@ type source struct {
 	name             string        // of the file
 	mapping          string
 	columns          []string
-	view             *site.ImportTable
+	view             *ImportTable
 	hasOpenQuestions bool // questions must be answered before the import
 	isInventory      bool // its view and mapping describe reported fields, not a table
 	documents        *documentSource
@@ -58,7 +57,7 @@ func (s *source) close() {
 // openSource opens the job's file as documents, a log, an inventory, a table or an export, detecting the format if none is declared. A
 // corrected kind is saved in the job's request. If the file cannot be read in that format, the job still gets the columns and mapping found
 // so far, so that the user can correct them.
-func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corrections *site.ImportCorrections) (*source, error) {
+func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corrections *ImportCorrections) (*source, error) {
 	const op = "imports.source"
 	file, err := im.box.Open(j.path)
 	if err != nil {
@@ -70,7 +69,7 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 	}
 	kind := j.request.Kind
 	if corrections.Kind != "" {
-		im.update(j, func(*site.Import) { j.request.Kind = corrections.Kind })
+		im.update(j, func(*Import) { j.request.Kind = corrections.Kind })
 	}
 	as := j.request.As
 	isZippedTable, err := s.unzipTable(j.request)
@@ -81,22 +80,22 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 	case isZippedTable:
 		as = "csv"
 	case j.view.Documents != nil || HoldsDocuments(j.request):
-		as = site.ImportAsDocuments
+		as = ImportAsDocuments
 	}
 	s.hidden = &hiddenRecords{Imports: im, fileName: s.name}
-	if as == site.ImportAuto && j.format == "" {
+	if as == ImportAuto && j.format == "" {
 		if j.format, err = im.detectFormat(s); err != nil {
 			s.close()
 			return nil, err
 		}
 	}
-	if as == site.ImportAuto {
+	if as == ImportAuto {
 		as = j.format
 	}
 	switch as {
 	case "servicenow-log":
 		err = im.openLog(ctx, s)
-	case site.ImportAsDocuments:
+	case ImportAsDocuments:
 		err = im.openDocuments(ctx, j, s, corrections)
 	case formatInventory:
 		err = im.openInventory(ctx, s, corrections)
@@ -110,7 +109,7 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 	if err != nil {
 		s.close()
 		// Publish the columns and the mapping, so that the user can correct the mapping and check the file again.
-		im.update(j, func(view *site.Import) {
+		im.update(j, func(view *Import) {
 			view.Mapping, view.Columns, view.Table = cmp.Or(s.mapping, view.Mapping), s.columns, s.view
 		})
 		return nil, err
@@ -120,8 +119,8 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 }
 
 // unzipTable makes s read the table in a ZIP file that holds nothing else, and reports whether it is one.
-func (s *source) unzipTable(r site.ImportRequest) (bool, error) {
-	if r.As != site.ImportAuto && r.As != "csv" || len(r.Files) > 1 || !strings.EqualFold(path.Ext(s.name), ".zip") {
+func (s *source) unzipTable(r ImportRequest) (bool, error) {
+	if r.As != ImportAuto && r.As != "csv" || len(r.Files) > 1 || !strings.EqualFold(path.Ext(s.name), ".zip") {
 		return false, nil
 	}
 	name, content, err := tabular.Unzip(s.file)
@@ -242,7 +241,7 @@ func (im *Imports) openLog(ctx context.Context, s *source) error {
 
 // openTable makes s read a table with the supplied, saved or suggested mapping and the user's corrections. It stores the resulting
 // mapping, layout and open questions in s even if reading the table fails.
-func (im *Imports) openTable(ctx context.Context, s *source, kind string, corrections *site.ImportCorrections) error {
+func (im *Imports) openTable(ctx context.Context, s *source, kind string, corrections *ImportCorrections) error {
 	found, saved, err := im.mappingFor(s)
 	if err != nil {
 		return err

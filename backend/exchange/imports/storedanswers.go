@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/exchange/pagematch"
 	"holdfast/backend/format/document"
 	"holdfast/backend/format/markdown"
-	"holdfast/backend/site"
 )
 
 // storedAnswers returns the title and headings that a document got in the preview, if an existing page was created from this very file and
@@ -21,7 +20,7 @@ func storedAnswers(source *document.Page, kind string, existing []pagematch.Page
 	if !slices.ContainsFunc(existing, func(other pagematch.Page) bool { return pagematch.PathOf(other.ID) == path }) {
 		return nil, false
 	}
-	plain := newPage(source, 0, &site.ImportDocuments{Kind: kind})
+	plain := newPage(source, 0, &ImportDocuments{Kind: kind})
 	for _, stored := range slices.Backward(existing) { // An article's imported version follows its edited one.
 		if !pagematch.IsSameFile(stored.ID, plain.version.ID) {
 			continue
@@ -35,17 +34,17 @@ func storedAnswers(source *document.Page, kind string, existing []pagematch.Page
 				answers[headingSubject(i+1, source.Path)] = strconv.Itoa(level)
 			}
 		}
-		answered := newPage(source, 0, &site.ImportDocuments{Kind: kind, PageAnswers: answers})
+		answered := newPage(source, 0, &ImportDocuments{Kind: kind, PageAnswers: answers})
 		// A runbook's text ends with links to its files.
 		words, storedWords := wordsOf(answered.version.Text), wordsOf(stored.Text)
-		return answers, words == storedWords || kind == site.ImportRunbook && strings.HasPrefix(storedWords, words) && len(source.Files) > 0
+		return answers, words == storedWords || kind == ImportRunbook && strings.HasPrefix(storedWords, words) && len(source.Files) > 0
 	}
 	return nil, false
 }
 
 // storedLevels returns the level that each line of a text's outline has in another text with the same lines. Lines may have equal words, so
 // each is identified by how many such lines follow it; renaming a page can remove the first.
-func storedLevels(outline []site.ImportOutlineLine, original, stored string) (levels []int) {
+func storedLevels(outline []ImportOutlineLine, original, stored string) (levels []int) {
 	before, after := levelsByWords(original), levelsByWords(stored)
 	for _, line := range outline {
 		words, level := lettersOf(line.Text), line.Level

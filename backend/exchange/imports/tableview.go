@@ -9,13 +9,13 @@ import (
 )
 
 // tableView converts a table's layout to its API form.
-func (im *Imports) tableView(layout *exchange.Layout) *site.ImportTable {
-	view := &site.ImportTable{
-		Kind: layout.Mapping.Kind, Tool: layout.Tool, Key: layout.Mapping.Key, Columns: []site.ImportColumn{}, Fields: []site.Choice{},
-		Words: []site.ImportValueMapping{}, Questions: []site.ImportQuestion{}, Assumptions: layout.Assumptions,
+func (im *Imports) tableView(layout *exchange.Layout) *ImportTable {
+	view := &ImportTable{
+		Kind: layout.Mapping.Kind, Tool: layout.Tool, Key: layout.Mapping.Key, Columns: []ImportColumn{}, Fields: []site.Choice{},
+		Words: []ImportValueMapping{}, Questions: []ImportQuestion{}, Assumptions: layout.Assumptions,
 	}
 	for i, heading := range layout.Headings {
-		column := site.ImportColumn{Name: heading, Field: layout.FieldOf(heading), Samples: []string{}}
+		column := ImportColumn{Name: heading, Field: layout.FieldOf(heading), Samples: []string{}}
 		column.Due = column.Field == "" && vocabulary.IsDue(heading)
 		if i < len(layout.Doubts) {
 			column.Doubt, column.Likely = layout.Doubts[i].Reason, layout.Doubts[i].Likely
@@ -33,15 +33,15 @@ func (im *Imports) tableView(layout *exchange.Layout) *site.ImportTable {
 		}
 	}
 	for _, word := range layout.Words {
-		view.Words = append(view.Words, site.ImportValueMapping{
+		view.Words = append(view.Words, ImportValueMapping{
 			Field: word.Field, Word: word.Word, Key: word.Key, Known: word.Known,
 			Kept: !word.Known && exchange.AcceptsUnknownWords(word.Field), Count: word.Count, Suggested: word.Suggested,
 		})
 	}
 	for _, question := range layout.Questions {
-		asked := site.ImportQuestion{About: question.About, Answer: question.Answer, Choices: []site.ImportAnswer{}}
+		asked := ImportQuestion{About: question.About, Answer: question.Answer, Choices: []ImportAnswer{}}
 		for _, choice := range question.Choices {
-			asked.Choices = append(asked.Choices, site.ImportAnswer{Key: choice.Key, Sample: choice.Sample})
+			asked.Choices = append(asked.Choices, ImportAnswer{Key: choice.Key, Sample: choice.Sample})
 		}
 		view.Questions = append(view.Questions, asked)
 	}

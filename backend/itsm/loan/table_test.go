@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // A kind that consists only of its definition can be imported and exported as a table.
@@ -18,7 +18,7 @@ func TestATableOfLoansNeedsNoLineOfCode(t *testing.T) {
 		"L-1;Projector;Low, Ben;24.12.2026;50,00 €;On loan;lens, heavy;Handle with care;01.12.2026;",
 		"L-2;Camera;Ana Petrović;05.12.2026;;Returned;;;02.12.2026 09:30;05.12.2026 16:00",
 	}, "\n")
-	corrections := site.ImportCorrections{Key: new(string)}
+	corrections := imports.ImportCorrections{Key: new(string)}
 	*corrections.Key = "Loan no"
 	if imported := p.ImportTable(t, "loan", table, corrections); imported.Result == nil || imported.Result.Create["loan"] != 2 ||
 		imported.Result.Failed > 0 {

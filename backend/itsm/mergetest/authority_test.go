@@ -7,7 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestALateRoleStopsAtAManagersMergeInAChain(t *testing.T) {
@@ -35,7 +35,7 @@ func TestImportedMembershipsFollowOnlyAnAdministratorsMerge(t *testing.T) {
 	merge(t, p.As(mia), create(t, p, "person", "Nora"), mia)
 	merge(t, p, create(t, p, "person", "Otto"), ben)
 	p.Settle(t)
-	done := p.ImportTable(t, "person", "Name,Team,Roles\nNora,HR,technician\nOtto,HR,\n", site.ImportCorrections{})
+	done := p.ImportTable(t, "person", "Name,Team,Roles\nNora,HR,technician\nOtto,HR,\n", imports.ImportCorrections{})
 	apptest.AssertContains(t, fmt.Sprint(done.Plan.Warnings), "merged_person Team 1 2 Mia: HR", "merged_person Roles 1 2 Mia: technician")
 	expect(t, p, mia, "roles", "service-manager")
 	follow(t, p)

@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func importTable(t *testing.T, p *apptest.App, kind, table string) {
 	t.Helper()
-	p.ImportTable(t, kind, table, site.ImportCorrections{})
+	p.ImportTable(t, kind, table, imports.ImportCorrections{})
 	p.Settle(t)
 }
 
@@ -70,7 +70,7 @@ func TestImportThatMissedAMergeReachesTheSurvivor(t *testing.T) {
 		part()
 		merge(t, merger, from, into)
 		planned := editor.PlanImport(t, "Name,Serial number,Model,Asset tag,Manufacturer\na,S-1,Book 13,,Acme\n")
-		if err := editor.Services().Exchange.Run(t.Context(), planned.ID); err != nil {
+		if err := editor.Imports().Run(t.Context(), planned.ID); err != nil {
 			t.Fatal(err)
 		}
 		expect(t, editor, from, "model", "Book 13")

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -158,7 +159,7 @@ func TestSuggestedDuplicates(t *testing.T) {
 func TestImportedTicketFindsAPersonByAFormerAddress(t *testing.T) {
 	p := apptest.New(t)
 	mara := create(t, p, "person", "Mara Lind", "email", "lind@k.example", "former_emails", "berg@k.example")
-	p.ImportTable(t, "incident", "Title,Requester\nVPN drops,Mara Lind <berg@k.example>\n", site.ImportCorrections{})
+	p.ImportTable(t, "incident", "Title,Requester\nVPN drops,Mara Lind <berg@k.example>\n", imports.ImportCorrections{})
 	p.Settle(t)
 	expect(t, p, p.Desk().Having("incident", nil)[0].String(), "caller", mara)
 	expect(t, p, mara, "email", "lind@k.example")

@@ -131,7 +131,7 @@ func TestAnAmountComesOutAsItWentIn(t *testing.T) {
 	w.check(t, "with a new base currency")
 
 	var export strings.Builder
-	if err := w.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := w.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 	other := newWorld(t, currencies[3])

@@ -63,7 +63,7 @@ func TestTheLeaderRefusesAPublicationThatRelabelsAmounts(t *testing.T) {
 // publishUnchecked sends the leader a publication as a desktop of an earlier release does.
 func (w *world) publishUnchecked(t *testing.T, author record.ID, edit config.FileEdit) {
 	t.Helper()
-	service := w.Services().Config.(*configsync.Service)
+	service := w.Parts().Config.(*configsync.Service)
 	from, info := []config.Hash{service.InForce().Commit}, config.CommitInfo{Author: "Mia", At: w.Clock.Now(), Message: "Dollars"}
 	to, err := service.Repository().Commit(t.Context(), from, []config.FileEdit{edit}, info)
 	if err != nil {

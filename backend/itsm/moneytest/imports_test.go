@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/format/tabular"
-	"holdfast/backend/site"
 )
 
 func (w *world) assertPrices(t *testing.T, want string) {
@@ -29,7 +29,7 @@ func TestAnAmbiguousSymbolIsAskedAboutOnce(t *testing.T) {
 	if fmt.Sprint(asked) != "[yen=JPY dollar=USD]" {
 		t.Errorf("the questions are %v", asked)
 	}
-	w.ImportTable(t, "asset", table, site.ImportCorrections{Answers: map[string]string{"yen": "CNY"}})
+	w.ImportTable(t, "asset", table, imports.ImportCorrections{Answers: map[string]string{"yen": "CNY"}})
 	w.assertPrices(t, "[[A 158000.00 CNY] [B 5.00 CNY] [C 1.50 USD] [D 2.00 CAD] [E 12.00 USD]]")
 }
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // newOffice returns a site in euros with the desktop of a second administrator.
@@ -62,7 +62,7 @@ func TestAnAmountAndAConcurrentCurrencyAreOneConflict(t *testing.T) {
 			save(t, ben, id, c.second...)
 		})
 		w.expect(t, id, c.kept)
-		review := apptest.Get[site.ConflictReview](t, ben, "/conflicts")
+		review := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts")
 		if len(review.Conflicts) > 0 || len(review.Parked) != min(1, len(c.applied)) {
 			t.Fatalf("%v gives %+v", c, review)
 		}
@@ -83,7 +83,7 @@ func TestConflictingAmountsNameTheirCurrency(t *testing.T) {
 		w.Set(t, id, "price", 200)
 		save(t, ben, id, apptest.Fields{"price": 300})
 	})
-	conflicts := apptest.Get[site.ConflictReview](t, w.App, "/conflicts").Conflicts
+	conflicts := apptest.Get[conflict.ConflictReview](t, w.App, "/conflicts").Conflicts
 	if len(conflicts) != 1 || conflicts[0].Shown.Currency != "JPY" || conflicts[0].Others[0].Currency != "JPY" {
 		t.Errorf("the conflicts are %+v", conflicts)
 	}

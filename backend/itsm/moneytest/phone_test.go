@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/apptest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
-	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 func TestAPhonesAmountKeepsTheCurrencyThatItShowed(t *testing.T) {
@@ -26,25 +26,25 @@ func TestAPhonesAmountKeepsTheCurrencyThatItShowed(t *testing.T) {
 	}
 	w.PublishFile(t, "fields/cost.yaml", fmt.Sprintf(file, true))
 	w.Settle(t)
-	phone := w.OnPhone(w.Actor().Person.String())
-	jobs := apptest.PhoneData[ticketservice.PhoneJobs](t, phone, "jobs").Jobs
+	handset := w.OnPhone(w.Actor().Person.String())
+	jobs := apptest.PhoneData[ticketservice.PhoneJobs](t, handset, "jobs").Jobs
 	w.PublishFile(t, "finance/books.yaml", "currency: USD\n")
 	for _, job := range jobs {
 		e := entries[job.ID]
 		enter := func(value any, currency string) apptest.PhoneAction {
-			return phone.NewAction(e.title, job.ID, map[string]any{
-				"set": site.PhoneSetInput{Field: "own_cost", Value: value, Currency: currency},
-				"transition": site.PhoneTransitionInput{
+			return handset.NewAction(e.title, job.ID, map[string]any{
+				"set": phone.PhoneSetInput{Field: "own_cost", Value: value, Currency: currency},
+				"transition": phone.PhoneTransitionInput{
 					From: job.Status, To: "in_progress", With: apptest.Fields{"own_cost": value}, Currency: currency,
 				},
 			}[e.title])
 		}
 		thirdDecimal, outdated := enter(123.4, job.Currency), enter(100, "GBP")
-		phone.AssertRefused(t, thirdDecimal.Path(), thirdDecimal, "not valid")
+		handset.AssertRefused(t, thirdDecimal.Path(), thirdDecimal, "not valid")
 		if e.currency != euro {
-			phone.AssertRefused(t, outdated.Path(), outdated, "the currency has changed to "+e.code)
+			handset.AssertRefused(t, outdated.Path(), outdated, "the currency has changed to "+e.code)
 		}
-		phone.Send(t, enter(e.hundredths, job.Currency))
+		handset.Send(t, enter(e.hundredths, job.Currency))
 	}
 	w.Settle(t)
 	for id, e := range entries {

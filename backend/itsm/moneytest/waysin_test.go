@@ -10,7 +10,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // world is a site with the amounts that were entered there.
@@ -81,7 +81,7 @@ func (w *world) importTable(t *testing.T, entries []*entry, cells func(*entry) a
 	if err := csv.NewWriter(&file).WriteAll(rows); err != nil {
 		t.Fatal(err)
 	}
-	answers := site.ImportCorrections{Answers: map[string]string{"dollar": "USD", "yen": "JPY"}}
+	answers := imports.ImportCorrections{Answers: map[string]string{"dollar": "USD", "yen": "JPY"}}
 	if plan := w.ImportTable(t, entries[0].kind.Name, file.String(), answers).Plan; plan.Failed > 0 {
 		t.Errorf("%s is rejected: %+v", &file, plan.Errors)
 	}

@@ -10,6 +10,8 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
+	"holdfast/backend/site/conflict"
 )
 
 // retypeCost publishes the field of costField with another type under a new key.
@@ -59,7 +61,7 @@ func TestAConfiguredValueThatDoesNotConvertIsNamed(t *testing.T) {
 	o.draft(costField("money"))
 	o.publish(config.Tree{"macros/fee.yaml": "label: Fee\nkinds: [incident]\nthen: {fields: {cost: '250'}}\n"})
 	o.draft(costField("number"))
-	body := site.ConfigReplacement{Kind: "incident", Field: "own_cost", Key: "own_cost", Successor: "own_cost_2"}
+	body := configedit.ConfigReplacement{Kind: "incident", Field: "own_cost", Key: "own_cost", Successor: "own_cost_2"}
 	o.AssertRefused(t, "/config/replace", body, "macros/fee.yaml")
 }
 
@@ -83,7 +85,7 @@ func TestAnEditThatMeetsAConversionIsAConflict(t *testing.T) {
 	ben.WaitCommitted(t)
 	ben.WaitForText(t, "/conflicts?mine=true", `"260.00"`)
 	apptest.AssertContains(t, o.Body(t, "/records/"+applied), `"250.00"`, `"260.00"`)
-	review := apptest.Get[site.ConflictReview](t, o.App, "/conflicts")
+	review := apptest.Get[conflict.ConflictReview](t, o.App, "/conflicts")
 	if len(review.Conflicts) != 4 {
 		t.Fatalf("the review is %+v", review)
 	}
@@ -100,7 +102,7 @@ func TestAnEditThatMeetsAConversionIsAConflict(t *testing.T) {
 			continue
 		}
 		choice := map[string]string{kept: "keep", applied: "apply"}[c.Record.ID]
-		items := []site.SettlementRequest{{Choice: choice, Record: c.Record.ID, Field: c.Field, Seen: c.Seen}}
+		items := []conflict.SettlementRequest{{Choice: choice, Record: c.Record.ID, Field: c.Field, Seen: c.Seen}}
 		apptest.Post[any](t, o.App, "/conflicts/settle", apptest.Fields{"items": items})
 	}
 	o.Settle(t)
@@ -108,7 +110,7 @@ func TestAnEditThatMeetsAConversionIsAConflict(t *testing.T) {
 	o.expectCost(kept, "250.00 EUR")
 	o.expectCost(applied, "260.00 EUR")
 	o.expectCost(edited, "260.00 EUR")
-	if left := apptest.Get[site.ConflictReview](t, o.App, "/conflicts"); left.Total > 0 || o.says(vague)["own_cost"] != "a lot" {
+	if left := apptest.Get[conflict.ConflictReview](t, o.App, "/conflicts"); left.Total > 0 || o.says(vague)["own_cost"] != "a lot" {
 		t.Errorf("%+v is left, and the removed field says %q", left, o.says(vague)["own_cost"])
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 	"holdfast/backend/site/configsync"
 )
 
@@ -34,7 +35,7 @@ func (o office) must(err error) {
 }
 
 func (o office) repository() *config.Repository {
-	return o.Services().Config.(*configsync.Service).Repository()
+	return o.Parts().Config.(*configsync.Service).Repository()
 }
 
 // draft saves many files in one step, which is much faster than validating each. An empty text deletes its file.
@@ -80,16 +81,16 @@ func (o office) edited(path string, pairs ...string) string {
 	return strings.NewReplacer(pairs...).Replace(o.file(path))
 }
 
-func (o office) effect() site.ConfigRemovals {
+func (o office) effect() configedit.ConfigRemovals {
 	o.t.Helper()
 	o.Settle(o.t)
-	return apptest.Get[site.ConfigRemovals](o.t, o.App, "/config/removals")
+	return apptest.Get[configedit.ConfigRemovals](o.t, o.App, "/config/removals")
 }
 
-func (o office) replace(kind, field, key, successor string) site.ConfigReplacementResult {
+func (o office) replace(kind, field, key, successor string) configedit.ConfigReplacementResult {
 	o.t.Helper()
-	body := site.ConfigReplacement{Kind: kind, Field: field, Key: key, Successor: successor}
-	return apptest.Post[site.ConfigReplacementResult](o.t, o.App, "/config/replace", body)
+	body := configedit.ConfigReplacement{Kind: kind, Field: field, Key: key, Successor: successor}
+	return apptest.Post[configedit.ConfigReplacementResult](o.t, o.App, "/config/replace", body)
 }
 
 // says returns what a record shows in each field, including the removed ones.
@@ -123,11 +124,11 @@ func (o office) save(drafts []record.Draft) {
 }
 
 // find returns the entry for an item, or the zero value.
-func find(list []site.ConfigRemoval, kind, field, key string) site.ConfigRemoval {
+func find(list []configedit.ConfigRemoval, kind, field, key string) configedit.ConfigRemoval {
 	for _, entry := range list {
 		if entry.Kind == kind && entry.Field == field && entry.Key == key {
 			return entry
 		}
 	}
-	return site.ConfigRemoval{}
+	return configedit.ConfigRemoval{}
 }

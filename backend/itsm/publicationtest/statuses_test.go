@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 var statusKey = regexp.MustCompile(`\b(key|from|to): (\w+)`)
@@ -27,7 +28,7 @@ func (o office) workflows() (all []configuredWorkflow) {
 		if machine, ok := o.Desk().Workflow(kind.Name); ok {
 			w := configuredWorkflow{kind: &kind, path: "workflows/kinds/" + kind.Name + ".yaml", states: machine.States()}
 			w.field, _ = kind.Field(site.StateField(&kind))
-			if w.text = o.Services().Config.FileSchema(w.path).Template; w.text == "" {
+			if w.text = o.Parts().Config.FileSchema(w.path).Template; w.text == "" {
 				w.path = "workflows/" + kind.Name + ".yaml"
 				w.text = o.file(w.path)
 			}
@@ -118,7 +119,7 @@ func TestRecordsLeaveARemovedStatusOnlyWithinItsPhase(t *testing.T) {
 	o.draft(config.Tree{
 		path: o.edited(path, "in_progress", "working", "phase: resolved", "phase: resolved", ": resolved", ": fixed"),
 	})
-	closing := site.ConfigReplacement{Kind: "incident", Field: "status", Key: "in_progress", Successor: "closed"}
+	closing := configedit.ConfigReplacement{Kind: "incident", Field: "status", Key: "in_progress", Successor: "closed"}
 	o.AssertRefused(t, "/config/replace", closing, "cannot replace")
 	o.replace("incident", "status", "in_progress", "working")
 	o.replace("incident", "status", "resolved", "fixed")

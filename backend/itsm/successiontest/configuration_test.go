@@ -88,7 +88,7 @@ func checkNames(t *testing.T, isSpecial bool) {
 			o := office{apptest.New(t, apptest.Frozen()), t}
 			pairs := o.newPairs([]string{"person", "team", "service", "asset", "channel"})
 			for file, text := range files {
-				edited, err := o.Services().Config.Edit(t.Context(), file, text+"\n", o.DraftCommit(t, file))
+				edited, err := o.Parts().Config.Edit(t.Context(), file, text+"\n", o.DraftCommit(t, file))
 				if len(edited.Problems) > 0 || err != nil {
 					t.Error(file, err, edited.Problems)
 				}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
 )
@@ -57,7 +58,7 @@ func TestRetiringByStatusOrInBulkShowsWhatIsInUse(t *testing.T) {
 	o.CreateIncident(t, fields{"assignee": people[0], "service": services[0]})
 	o.Settle(t)
 	for _, id := range []string{services[0], o.Create(t, "asset", fields{"name": "pc", "class": "laptop"}, "in_use")} {
-		next := apptest.Get[site.RecordDetail](t, o.App, "/records/"+id).Next
+		next := apptest.Get[api.RecordDetail](t, o.App, "/records/"+id).Next
 		if next = slices.DeleteFunc(next, func(step site.Transition) bool { return !step.Retires }); len(next) == 0 ||
 			slices.ContainsFunc(next, func(step site.Transition) bool { return step.To != "retired" && step.To != "disposed" }) {
 			t.Errorf("the retiring transitions are %+v", next)

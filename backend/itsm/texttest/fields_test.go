@@ -5,12 +5,13 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/connection"
-	"holdfast/backend/site"
 )
 
 // exempt lists the kinds whose long texts cannot be entered into a new record, with the reason.
@@ -28,7 +29,7 @@ const (
 func TestAnotherToolsTableIsLiteral(t *testing.T) {
 	app, e := apptest.New(t), newEntry("a ServiceNow table", 0, samples)
 	table := "Number,Short description,Description\nINC0000001," + e.word + `,"` + e.typed + `"`
-	app.ImportTable(t, "incident", table, site.ImportCorrections{})
+	app.ImportTable(t, "incident", table, imports.ImportCorrections{})
 	app.Settle(t)
 	e.id = app.Tables().For("incident").FindByTitle(e.word)[0].String()
 	e.check(t, recordOutputs(t, app, e))
@@ -61,7 +62,7 @@ func TestEveryLongTextComesOutAsItWentIn(t *testing.T) {
 	for key, e := range entries {
 		field, query := key[1], "kind="+key[0]+"&columns="+key[1]+"&columns=kind"
 		page := func(app *apptest.App) string {
-			return visible(apptest.Get[site.RecordDetail](t, app, "/records/"+e.id).HTML[field])
+			return visible(apptest.Get[api.RecordDetail](t, app, "/records/"+e.id).HTML[field])
 		}
 		table := func(options string) string {
 			_, rows := app.ExportTable(t, query+options)

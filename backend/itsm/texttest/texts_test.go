@@ -54,7 +54,7 @@ func (e *entry) check(t *testing.T, outputs map[string]string) {
 func importedCopy(t *testing.T, app *apptest.App) *apptest.App {
 	t.Helper()
 	var export strings.Builder
-	if err := app.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := app.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 	other := apptest.New(t)

@@ -1,4 +1,4 @@
-package site
+package configedit
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // AutomationReview lists the rules, recurrences and connections that may change protected facts.
@@ -23,12 +24,12 @@ type ReviewedAutomation struct {
 	Label       string               `json:"label"`
 	Type        i18n.Text            `json:"type" doc:"what it is, such as a rule or a mailbox"`
 	File        string               `json:"file,omitempty" doc:"the configuration file that defines it"`
-	Record      *Ref                 `json:"record,omitempty" doc:"the record that defines it"`
+	Record      *site.Ref            `json:"record,omitempty" doc:"the record that defines it"`
 	Addresses   []string             `json:"addresses,omitempty" doc:"an approver's email addresses and login; only for administrators"`
-	Responsible *Ref                 `json:"responsible,omitempty"`
+	Responsible *site.Ref            `json:"responsible,omitempty"`
 	Facts       []desk.ProtectedFact `json:"facts"`
 	NeedsReview bool                 `json:"needsReview" doc:"it is not confirmed, and no active administrator is responsible for it"`
-	ConfirmedBy *Ref                 `json:"confirmedBy,omitempty"`
+	ConfirmedBy *site.Ref            `json:"confirmedBy,omitempty"`
 	ConfirmedAt *time.Time           `json:"confirmedAt,omitempty"`
 }
 
@@ -37,30 +38,33 @@ type ConfirmAutomationInputBody struct {
 	Withdraw bool   `json:"withdraw,omitempty" doc:"ends its confirmation instead"`
 }
 
-func ConfirmAutomation(ctx context.Context, r *ReadContext, in *ConfirmAutomationInputBody) (AutomationReview, error) {
+// ConfirmAutomation lets a writer change protected facts, or withdraws that.
+func ConfirmAutomation(ctx context.Context, r *Editor, in *ConfirmAutomationInputBody) (AutomationReview, error) {
 	if err := r.Desk.ConfirmWriter(ctx, r.Actor, in.Key, in.Withdraw); err != nil {
 		return AutomationReview{}, err
 	}
-	return ReviewAutomation(r.NewReadContext()), nil
+	return ReviewAutomation(ctx, r)
 }
 
-func ReviewAutomation(r *ReadContext) AutomationReview {
+// ReviewAutomation lists the automated writers, first those that need a review.
+func ReviewAutomation(_ context.Context, r *Editor) (AutomationReview, error) {
+	records := r.Desk.Records()
 	isAdministrator := func(person record.ID) bool { return r.Desk.IsAdministrator(r.Desk.Views(), person) }
 	review := AutomationReview{Items: []ReviewedAutomation{}, MayConfirm: isAdministrator(r.Actor.Person)}
 	var settled []ReviewedAutomation
-	for _, writer := range desk.AutomatedWriters(r.Cache) {
+	for _, writer := range desk.AutomatedWriters(records) {
 		item := ReviewedAutomation{
 			Key: writer.Key, Label: writer.Label, File: writer.File, Record: r.Ref(writer.Record), Responsible: r.Ref(writer.Person),
 			Facts: writer.Facts, Type: i18n.T("api.reviewedRule", "Rule"),
 		}
-		if state := r.Cache.Get(writer.Record); state != nil {
+		if state := records.Get(writer.Record); state != nil {
 			kind, _ := r.Kinds.Kind(state.Kind)
 			item.Type = i18n.Term(kind.Label)
 			if state.Kind == identity.Person && review.MayConfirm {
 				item.Addresses = addressesOfApprover(state)
 			}
 		}
-		if confirmation, isConfirmed := writer.Confirmation(r.Cache); isConfirmed {
+		if confirmation, isConfirmed := writer.Confirmation(records); isConfirmed {
 			item.ConfirmedBy, item.ConfirmedAt = r.Ref(confirmation.Author), new(confirmation.When().Time())
 		} else {
 			isApprover := item.Record != nil && item.Record.Kind == identity.Person
@@ -73,7 +77,7 @@ func ReviewAutomation(r *ReadContext) AutomationReview {
 		}
 	}
 	review.Items = append(review.Items, settled...)
-	return review
+	return review, records.Err()
 }
 
 func addressesOfApprover(person *record.State) []string {
@@ -81,16 +85,17 @@ func addressesOfApprover(person *record.State) []string {
 	return slices.DeleteFunc(append(all, person.Text(identity.FieldLogin)), func(address string) bool { return address == "" })
 }
 
-// automationReviewChecks tells administrators of the rules and integrations that wait for their review.
-func automationReviewChecks(r *ReadContext) []Check {
+// AutomationChecks tells administrators of the rules and integrations that wait for their review.
+func AutomationChecks(ctx context.Context, r *Editor) []site.Check {
 	if !r.Desk.IsAdministrator(r.Desk.Views(), r.Actor.Person) {
 		return nil
 	}
-	waiting := len(slices.DeleteFunc(ReviewAutomation(r).Items, func(item ReviewedAutomation) bool { return !item.NeedsReview }))
+	review, _ := ReviewAutomation(ctx, r) // an unreadable record must not fail the page that reports damage
+	waiting := len(slices.DeleteFunc(review.Items, func(item ReviewedAutomation) bool { return !item.NeedsReview }))
 	if waiting == 0 {
 		return nil
 	}
-	return []Check{{Name: "automation_review", Count: waiting, Sentence: i18n.T(
+	return []site.Check{{Name: "automation_review", Count: waiting, Sentence: i18n.T(
 		"api.checkAutomationReview",
 		"Rules, integrations or approvers that wait for an administrator’s review: {{.count}}. Open Configuration → Automation review.",
 		"count", waiting,

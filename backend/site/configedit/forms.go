@@ -1,24 +1,14 @@
-package site
+package configedit
 
-import (
-	"time"
-
-	"holdfast/backend/core/i18n"
-)
+import "holdfast/backend/site"
 
 // ConfigForm is a configuration file parsed for editing in a form.
 type ConfigForm struct {
 	Text     string          `json:"text" doc:"the file's text; parts that the form did not change are preserved, including comments"`
 	Value    map[string]any  `json:"value" doc:"the parsed content; empty if the file is invalid"`
 	Problems []ConfigProblem `json:"problems"`
-	Opens    []TimeSpan      `json:"opens" doc:"for a calendar: its next opening hours; for a recurring record: its next occurrences"`
+	Opens    []site.TimeSpan `json:"opens" doc:"for a calendar: its next opening hours; for a recurring record: its next occurrences"`
 	Zone     string          `json:"zone,omitempty" doc:"the time zone of these times"`
-}
-
-// TimeSpan is an interval, such as a calendar's opening hours.
-type TimeSpan struct {
-	From time.Time `json:"from"`
-	To   time.Time `json:"to"`
 }
 
 // Holidays lists the days read from an iCalendar file.
@@ -40,12 +30,4 @@ type Holiday struct {
 	Group  string `json:"group" doc:"its category in the file, such as a country"`
 
 	Observance bool `json:"observance,omitempty" doc:"the file says that it is not a public holiday"`
-}
-
-// AgreementTarget is the resolution time agreed with a supplier or a team.
-type AgreementTarget struct {
-	Level      string    `json:"level" doc:"the service level that it is part of"`
-	Within     i18n.Text `json:"within" doc:"such as 4 hours"`
-	Calendar   string    `json:"calendar" doc:"the calendar whose business hours count"`
-	Priorities []string  `json:"priorities"`
 }

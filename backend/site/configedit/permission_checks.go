@@ -1,23 +1,24 @@
-package site
+package configedit
 
 import (
 	"slices"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
+	"holdfast/backend/site"
 )
 
 // requesterRole is the role of people who are not agents.
 const requesterRole = "requester"
 
-// permissionChecks returns failed checks while everybody may do what a new site allows only agents, for those who can change that.
-func permissionChecks(r *ReadContext) []Check {
-	if CheckPermission(r.Services, policy.ConfigPublish) != nil {
+// PermissionChecks returns failed checks while everybody may do what a new site allows only agents, for those who can change that.
+func PermissionChecks(r *Editor) []site.Check {
+	if r.CheckPermission(policy.ConfigPublish) != nil {
 		return nil
 	}
 	checks := exportChecks(r)
 	if _, isUnnamed := r.Desk.Rulebook().Policy.Inherited(policy.NoteRead); isUnnamed {
-		checks = append(checks, Check{Name: "outdated_roles", Sentence: i18n.T(
+		checks = append(checks, site.Check{Name: "outdated_roles", Sentence: i18n.T(
 			"api.checkOutdatedRoles",
 			"The roles come from an earlier release, so every role may read internal notes. Under Configuration → New in the starter pack, add the current roles to the draft, and publish.",
 		)})
@@ -26,12 +27,12 @@ func permissionChecks(r *ReadContext) []Check {
 }
 
 // exportChecks returns a failed check while everybody can export.
-func exportChecks(r *ReadContext) []Check {
+func exportChecks(r *Editor) []site.Check {
 	rules := r.Desk.Rulebook().Policy
 	isOpen := func(permission string) bool { return rules.May([]string{requesterRole}, permission).Allowed }
-	check := Check{Name: "export_permissions"}
+	check := site.Check{Name: "export_permissions"}
 	switch {
-	case IsUnenforced(r.Services, policy.RecordExport):
+	case r.IsUnenforced(policy.RecordExport):
 		check.Sentence = i18n.T(
 			"api.checkExportsUnenforced",
 			"Everybody can export all records and search for personal data. Under Configuration → Export permissions, turn on “Require a permission for exports”, and publish.",
@@ -45,5 +46,5 @@ func exportChecks(r *ReadContext) []Check {
 	default:
 		return nil
 	}
-	return []Check{check}
+	return []site.Check{check}
 }

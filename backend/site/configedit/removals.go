@@ -1,4 +1,4 @@
-package site
+package configedit
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
 )
 
 // ConfigRemovals is the effect that publishing the draft has on existing records, and on whatever else uses the configuration.
@@ -22,16 +23,16 @@ type ConfigRemovals struct {
 
 // ConfigRemoval is an item of the configuration that is removed or changed, with the places where it is used.
 type ConfigRemoval struct {
-	Kind     string `json:"kind"`
-	Key      string `json:"key"`
-	Label    string `json:"label"`
-	Records  int    `json:"records" doc:"the number of records that use it, among those that you can read on this device"`
-	Examples []Ref  `json:"examples" doc:"up to five of these records"`
+	Kind     string     `json:"kind"`
+	Key      string     `json:"key"`
+	Label    string     `json:"label"`
+	Records  int        `json:"records" doc:"the number of records that use it, among those that you can read on this device"`
+	Examples []site.Ref `json:"examples" doc:"up to five of these records"`
 
 	Field      string            `json:"field" doc:"the field that stores it; equal to key for a custom field"`
 	FieldLabel string            `json:"fieldLabel"`
 	Files      []string          `json:"files" doc:"the draft's files that name it"`
-	Queries    []Ref             `json:"queries" doc:"the saved views, reports and targets that name it"`
+	Queries    []site.Ref        `json:"queries" doc:"the saved views, reports and targets that name it"`
 	Successors []ConfigSuccessor `json:"successors"`
 	Effect     i18n.Text         `json:"effect,omitzero" doc:"explains a refused or prospective change"`
 }
@@ -46,15 +47,15 @@ type ConfigSuccessor struct {
 
 const removalExamplesMax = 5
 
-// ListConfigRemovals fails if the draft has errors in the files that define statuses, fields or choices.
-func ListConfigRemovals(ctx context.Context, r *ReadContext) (ConfigRemovals, error) {
+// ListRemovals fails if the draft has errors in the files that define statuses, fields or choices.
+func ListRemovals(ctx context.Context, r *Editor) (ConfigRemovals, error) {
 	none := []ConfigRemoval{}
 	all := ConfigRemovals{none, none, none, none, none, none}
-	draft, err := r.Config.CompareDraft(ctx)
+	draft, err := r.Repository.CompareDraft(ctx)
 	if err != nil {
 		return all, err
 	}
-	uses := newConfigUses(r.Services, draft)
+	uses := newConfigUses(r, draft)
 	for _, change := range draft.Reinterpreted() {
 		refused := uses.describeChange(ctx, change)
 		refused.Successors = []ConfigSuccessor{{Key: draft.UnusedName(change.Item), Label: change.Label}}
@@ -93,7 +94,7 @@ func ListConfigRemovals(ctx context.Context, r *ReadContext) (ConfigRemovals, er
 
 func (r *ConfigRemoval) isCoveredBy(other ConfigRemoval) bool {
 	return r.Field == other.Field && r.Key == other.Key && slices.Equal(r.Files, other.Files) &&
-		!slices.ContainsFunc(r.Queries, func(query Ref) bool { return !slices.Contains(other.Queries, query) })
+		!slices.ContainsFunc(r.Queries, func(query site.Ref) bool { return !slices.Contains(other.Queries, query) })
 }
 
 func (u *configUses) describeChange(ctx context.Context, change config.Change) ConfigRemoval {
@@ -134,15 +135,15 @@ func (u *configUses) describeLeftover(ctx context.Context, item config.Item) []C
 	return []ConfigRemoval{leftover}
 }
 
-// leftoverChecks returns failed checks while unfinished records have a removed status or choice that could be replaced, or a removed class.
+// LeftoverChecks returns failed checks while unfinished records have a removed status or choice that could be replaced, or a removed class.
 // Anybody but an administrator is told only of restricted records, which administrators may be unable to read.
-func leftoverChecks(ctx context.Context, r *ReadContext) (checks []Check) {
+func LeftoverChecks(ctx context.Context, r *Editor) (checks []site.Check) {
 	rules := r.Desk.Rulebook()
 	if rules.Configuration == nil {
 		return nil
 	}
 	published := &config.Comparison{Before: rules.Lineage, After: rules.Configuration}
-	uses, left, classless := newConfigUses(r.Services, published), map[record.ID]bool{}, map[record.ID]bool{}
+	uses, left, classless := newConfigUses(r, published), map[record.ID]bool{}, map[record.ID]bool{}
 	isAdministrator := r.Desk.IsAdministrator(r.Desk.Views(), r.Actor.Person)
 	for _, item := range slices.DeleteFunc(published.Removed(), config.Item.IsField) {
 		ids, found := uses.movable(ctx, item), left
@@ -158,7 +159,7 @@ func leftoverChecks(ctx context.Context, r *ReadContext) (checks []Check) {
 		}
 	}
 	if len(classless) > 0 {
-		checks = append(checks, Check{Name: "removed_classes", Count: len(classless), Sentence: i18n.T(
+		checks = append(checks, site.Check{Name: "removed_classes", Count: len(classless), Sentence: i18n.T(
 			"retirement.removedClasses", "Assets that still have a removed class: {{.count}}. Change their class in the asset list.",
 			"count", len(classless),
 		)})
@@ -166,7 +167,7 @@ func leftoverChecks(ctx context.Context, r *ReadContext) (checks []Check) {
 	if len(left) == 0 {
 		return checks
 	}
-	return append(checks, Check{Name: "removed_values", Count: len(left), Sentence: i18n.T(
+	return append(checks, site.Check{Name: "removed_values", Count: len(left), Sentence: i18n.T(
 		"retirement.removedValues",
 		"Records that still have a removed status or choice: {{.count}}. Update them under Configuration → Review and publish.",
 		"count", len(left),
@@ -190,10 +191,10 @@ func (u *configUses) describeSuccessors(ctx context.Context, item config.Item, a
 	return described
 }
 
-func newConfigRemoval(v *Services, item config.Item, ids []record.ID) ConfigRemoval {
+func newConfigRemoval(v *Editor, item config.Item, ids []record.ID) ConfigRemoval {
 	removal := ConfigRemoval{
 		Kind: item.Kind, Key: item.Name(), Label: item.Label, Records: len(ids), Field: item.Field, FieldLabel: item.Definition.Label,
-		Examples: []Ref{}, Files: []string{}, Queries: []Ref{}, Successors: []ConfigSuccessor{},
+		Examples: []site.Ref{}, Files: []string{}, Queries: []site.Ref{}, Successors: []ConfigSuccessor{},
 	}
 	for _, id := range ids[:min(len(ids), removalExamplesMax)] {
 		removal.Examples = append(removal.Examples, *v.Ref(id))

@@ -1,12 +1,51 @@
-package site
+package configedit
 
 import (
-	"strings"
+	"context"
 	"time"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/format/markdown"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/site"
 )
+
+// Repository is the versioned repository of configuration files and runbooks, with this device's draft.
+type Repository interface {
+	site.Configuration
+	Status(ctx context.Context) (ConfigStatus, error)
+	// FileSchema describes what a file may contain, whether or not it exists.
+	FileSchema(path string) ConfigFileSchema
+	Edit(ctx context.Context, path, text, base string) (ConfigEditResult, error)
+	// StarterUpdates lists the starter pack's files that the draft lacks, and ApplyStarterUpdates adds the chosen ones, or all.
+	StarterUpdates(ctx context.Context) (StarterUpdates, error)
+	ApplyStarterUpdates(ctx context.Context, chosen []string) (ConfigEditResult, error)
+	// Access returns the draft's roles and separation of duties, or the problems of their files. EditAccess changes them in the draft.
+	Access(ctx context.Context) (config.Access, []ConfigProblem, error)
+	EditAccess(ctx context.Context, edit func(config.Access) (config.Access, error)) error
+	// Form parses a file for a form, or writes a form's value into its text.
+	Form(ctx context.Context, path, text string, value map[string]any) (ConfigForm, error)
+	// DraftDesks returns read-only desks that work by the draft, with the file at path replaced by text. draft applies it from now on.
+	// retroactive applies it to the past too, and is nil if the draft changes no workflow or SLA. Neither is filtered for a reader.
+	DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error)
+	// CompareDraft sets the draft against the published versions. ReplaceInDraft puts another name wherever its files name an item.
+	CompareDraft(ctx context.Context) (*config.Comparison, error)
+	ReplaceInDraft(ctx context.Context, item config.Item, name string) error
+	// DryRunRule reports what a rule would have done, based on the histories of the records on this device.
+	DryRunRule(ctx context.Context, path, text string, all bool) (RuleDryRun, error)
+	// Holidays reads the days of an iCalendar file.
+	Holidays(text string) (Holidays, error)
+	Log(ctx context.Context, limit int) ([]ConfigCommit, error)
+	Publish(ctx context.Context, message string) (Publication, error)
+	// AcceptOthersEdits agrees to the other people's edits that a refused Publish has named.
+	AcceptOthersEdits(ctx context.Context)
+	// Merge merges a superseded version into the draft.
+	Merge(ctx context.Context, commit string) (Publication, error)
+	Revert(ctx context.Context, commit string) (ConfigEditResult, error)
+	Discard(ctx context.Context) error
+	// Verify reads the whole configuration repository, repairs any damage and returns the results.
+	Verify(ctx context.Context) ([]site.Check, error)
+}
 
 // RuleDryRun reports what an automation rule would have done to the records on this device.
 type RuleDryRun struct {
@@ -75,14 +114,6 @@ type ConfigFileInfo struct {
 	Label   string `json:"label,omitempty" doc:"the file's top-level label, if it has one"`
 }
 
-// ConfigFile is one file with its text.
-type ConfigFile struct {
-	Path   string    `json:"path"`
-	Text   string    `json:"text"`
-	Commit string    `json:"commit"`
-	Schema i18n.Text `json:"schema,omitzero" doc:"a description of what the file may contain"`
-}
-
 // ConfigFileSchema describes what a configuration file may contain.
 type ConfigFileSchema struct {
 	Purpose  i18n.Text   `json:"means" doc:"the file's purpose; empty if the path is not supported"`
@@ -125,21 +156,6 @@ type ConfigCommit struct {
 	Published bool      `json:"published"`
 }
 
-// ConfigDiffLine is one line of a diff.
-type ConfigDiffLine struct {
-	Op   string `json:"op" enum:" ,+,-"`
-	Old  int    `json:"old,omitempty"`
-	New  int    `json:"new,omitempty"`
-	Text string `json:"text"`
-}
-
-// ConfigFileDiff is the diff of one file.
-type ConfigFileDiff struct {
-	Path   string           `json:"path"`
-	Status string           `json:"status" enum:"added,removed,changed"`
-	Lines  []ConfigDiffLine `json:"lines"`
-}
-
 // Publication is the result of publishing the draft.
 type Publication struct {
 	State     string          `json:"state" enum:"published,waiting,merged,conflict,refused,nothing"`
@@ -149,27 +165,4 @@ type Publication struct {
 
 	RemovedInDraft []string `json:"removedInDraft,omitempty" doc:"the conflicts that the draft removed and the other version changed"`
 	RemovedInOther []string `json:"removedInOther,omitempty" doc:"the conflicts that the other version removed and the draft changed"`
-}
-
-// Runbook is a published runbook, rendered.
-type Runbook struct {
-	Path  string `json:"path"`
-	Title string `json:"title"`
-	HTML  string `json:"html"`
-	Text  string `json:"-"` // Markdown without the front matter
-}
-
-// TextBelowTitle returns the text without a first heading that repeats the title, for documents that print the title themselves.
-// Only the end of the title has to match, because those of built-in runbooks have a prefix.
-func (r Runbook) TextBelowTitle() string {
-	first, rest, _ := strings.Cut(strings.TrimLeft(r.Text, "\n"), "\n")
-	if strings.HasPrefix(first, "# ") && strings.HasSuffix(r.Title, strings.TrimSpace(markdown.PlainText(first))) {
-		return rest
-	}
-	return r.Text
-}
-
-// Runbooks lists all published runbooks.
-type Runbooks struct {
-	Runbooks []Runbook `json:"runbooks"`
 }

@@ -1,4 +1,4 @@
-package site
+package configedit
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
+	"holdfast/backend/engine/record"
 )
 
 // RightArea groups the rights for one record type or one part of the administration.
@@ -29,19 +30,19 @@ type Right struct {
 }
 
 // RightAreas returns all rights of a policy, grouped by area.
-func (se *Services) RightAreas(roles *policy.Policy) []RightArea {
+func RightAreas(kinds record.Catalogue, roles *policy.Policy) []RightArea {
 	areas := []RightArea{}
 	for _, action := range roles.Actions() {
 		key := policy.AreaOf(action.Name)
 		at := slices.IndexFunc(areas, func(area RightArea) bool { return area.Key == key })
 		if at < 0 {
-			at, areas = len(areas), append(areas, RightArea{Key: key, Label: se.areaLabel(key), CanInherit: roles.CanInherit(key)})
+			at, areas = len(areas), append(areas, RightArea{Key: key, Label: areaLabel(kinds, key), CanInherit: roles.CanInherit(key)})
 		}
 		right := Right{Name: action.Name, Label: i18n.Term(action.Label), Holders: roles.Holders(action.Name)}
 		if from, inherits := roles.Inherited(action.Name); inherits {
 			right.InheritedFrom = i18n.Term(from.Label)
 			if from.Label == from.Name { // only a wildcard grants it
-				area := se.areaLabel(policy.AreaOf(from.Name))
+				area := areaLabel(kinds, policy.AreaOf(from.Name))
 				right.InheritedFrom = i18n.T("api.allRightsOf", "all permissions for {{.area}}", "area", area)
 			}
 		}
@@ -51,7 +52,7 @@ func (se *Services) RightAreas(roles *policy.Policy) []RightArea {
 }
 
 // areaLabel returns the heading for the rights of an area.
-func (se *Services) areaLabel(area string) i18n.Text {
+func areaLabel(kinds record.Catalogue, area string) i18n.Text {
 	label, isGeneral := map[string]i18n.Text{
 		"ticket":        i18n.T("api.areaTickets", "Tickets"),
 		"config":        i18n.T("api.areaConfiguration", "Configuration"),
@@ -68,7 +69,7 @@ func (se *Services) areaLabel(area string) i18n.Text {
 	if isGeneral {
 		return label
 	}
-	if kind, known := se.Kinds.Kind(area); known {
+	if kind, known := kinds.Kind(area); known {
 		return i18n.Term(kind.PluralLabel())
 	}
 	return i18n.Verbatim(area)
@@ -110,8 +111,8 @@ func accessRules(access *config.Access) map[string]*bool {
 }
 
 // BuildRoleMatrix returns the matrix of the draft.
-func BuildRoleMatrix(ctx context.Context, r *ReadContext) (RoleMatrix, error) {
-	access, problems, err := r.Config.Access(ctx)
+func BuildRoleMatrix(ctx context.Context, r *Editor) (RoleMatrix, error) {
+	access, problems, err := r.Repository.Access(ctx)
 	matrix := RoleMatrix{
 		Roles: []RoleView{}, Areas: []RightArea{}, Rules: map[string]bool{}, Problems: problems, Followed: []i18n.Text{},
 	}
@@ -127,14 +128,14 @@ func BuildRoleMatrix(ctx context.Context, r *ReadContext) (RoleMatrix, error) {
 	for name, isOn := range accessRules(&access) {
 		matrix.Rules[name] = *isOn
 	}
-	matrix.Areas = r.RightAreas(access.Policy)
+	matrix.Areas = RightAreas(r.Kinds, access.Policy)
 	return matrix, nil
 }
 
 // EditRoles saves one edit of the matrix in the draft, and returns the new matrix.
-func EditRoles(ctx context.Context, r *ReadContext, in *RoleEdit) (RoleMatrix, error) {
+func EditRoles(ctx context.Context, r *Editor, in *RoleEdit) (RoleMatrix, error) {
 	followed := []i18n.Text{}
-	err := r.Config.EditAccess(ctx, func(before config.Access) (config.Access, error) {
+	err := r.Repository.EditAccess(ctx, func(before config.Access) (config.Access, error) {
 		after, err := in.apply(before)
 		if err == nil && (in.Op == "grant" || in.Op == "revoke") && in.Name != policy.Everything {
 			followed = followingRights(before.Policy, after.Policy, in.Role, policy.AreaOf(in.Name))

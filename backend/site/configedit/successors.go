@@ -1,4 +1,4 @@
-package site
+package configedit
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
 )
 
 // ConfigReplacement chooses a successor for an entry of ConfigRemovals.
@@ -34,11 +35,11 @@ const (
 	replacementsPerRequest = 10_000
 )
 
-// ReplaceConfigItem puts a successor in the place of an item: in the draft's files while the item is in force or refused, and in records
+// Replace puts a successor in the place of an item: in the draft's files while the item is in force or refused, and in records
 // and saved queries once its removal is published. Those are the actor's own edits, with all their checks, and a repeated request does
-// what is left. It fails with fault.Invalid unless ListConfigRemovals would offer the successor.
-func ReplaceConfigItem(ctx context.Context, r *ReadContext, in *ConfigReplacement) (result ConfigReplacementResult, err error) {
-	draft, err := r.Config.CompareDraft(ctx)
+// what is left. It fails with fault.Invalid unless ListRemovals would offer the successor.
+func Replace(ctx context.Context, r *Editor, in *ConfigReplacement) (result ConfigReplacementResult, err error) {
+	draft, err := r.Repository.CompareDraft(ctx)
 	if err != nil {
 		return result, err
 	}
@@ -47,16 +48,16 @@ func ReplaceConfigItem(ctx context.Context, r *ReadContext, in *ConfigReplacemen
 	}
 	for _, change := range draft.Reinterpreted() {
 		if isMeant(change.Item) && in.Successor == draft.UnusedName(change.Item) {
-			return result, r.Config.ReplaceInDraft(ctx, change.Item, in.Successor)
+			return result, r.Repository.ReplaceInDraft(ctx, change.Item, in.Successor)
 		}
 	}
-	uses, removed := newConfigUses(r.Services, draft), draft.Removed()
+	uses, removed := newConfigUses(r, draft), draft.Removed()
 	if at := slices.IndexFunc(removed, isMeant); at >= 0 {
 		for _, successor := range draft.After.Successors(removed[at]) {
 			switch {
 			case successor.Name() != in.Successor:
 			case uses.isInForce(removed[at]):
-				return result, r.Config.ReplaceInDraft(ctx, removed[at], in.Successor)
+				return result, r.Repository.ReplaceInDraft(ctx, removed[at], in.Successor)
 			case uses.isInForce(successor):
 				return uses.replaceInRecords(ctx, removed[at], uses.inForce[successor.ItemID])
 			}
@@ -118,7 +119,7 @@ func (u *configUses) succession(state *record.State, item, successor config.Item
 		return nil
 	case item.Phase != "":
 		return []record.Mutation{{Op: record.OpTransition, Field: item.Field, Value: value}}
-	case u.v.Config.Published().Configuration().LacksSubcategory(successor.ItemID, state.Text(config.FieldSubcategory)):
+	case u.v.Repository.Published().Configuration().LacksSubcategory(successor.ItemID, state.Text(config.FieldSubcategory)):
 		return []record.Mutation{state.SetMutation(item.Field, value), state.SetMutation(config.FieldSubcategory, nil)}
 	case item.Field == trait.FieldPriority && u.v.Kinds.Has(item.Kind, trait.Prioritised):
 		reason := state.Shown(trait.FieldPriorityReason)
@@ -137,7 +138,7 @@ func (u *configUses) conversion(state *record.State, from, to config.Item) []rec
 	if len(value) == 0 || len(state.Shown(to.Field)) > 0 || slices.ContainsFunc(state.Fields[from.Field].Values, isRival) {
 		return nil
 	}
-	mutations := []record.Mutation{overwrite(state, to.Definition, value), overwrite(state, from.Definition, nil)}
+	mutations := []record.Mutation{site.Overwrite(state, to.Definition, value), site.Overwrite(state, from.Definition, nil)}
 	if to.Definition.Type != record.TypeMoney {
 		return mutations
 	}

@@ -1,4 +1,4 @@
-package site
+package configedit
 
 import (
 	"cmp"
@@ -14,19 +14,20 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/site"
 )
 
 // configUses finds the records and saved queries that use items of the configuration, among those that one reader may see.
 type configUses struct {
-	v       *Services
+	v       *Editor
 	draft   *config.Comparison
 	inForce map[config.ItemID]config.Item
 	zone    *time.Location
 	err     error // the first failure to read a record, after which none are found
 }
 
-func newConfigUses(v *Services, draft *config.Comparison) *configUses {
-	return &configUses{v: v, draft: draft, inForce: v.Config.Published().Configuration().ItemsByID(), zone: v.Zone()}
+func newConfigUses(v *Editor, draft *config.Comparison) *configUses {
+	return &configUses{v: v, draft: draft, inForce: v.Repository.Published().Configuration().ItemsByID(), zone: v.Zone()}
 }
 
 func (u *configUses) isInForce(item config.Item) bool {
@@ -38,7 +39,7 @@ func (u *configUses) isInForce(item config.Item) bool {
 func (u *configUses) states(ctx context.Context, ids []record.ID) iter.Seq[*record.State] {
 	return func(yield func(*record.State) bool) {
 		for _, id := range ids {
-			state, err := u.v.Store.View(id)
+			state, err := u.v.View(id)
 			if u.err = cmp.Or(u.err, err, ctx.Err()); u.err != nil || state != nil && !yield(state) {
 				return
 			}
@@ -91,7 +92,7 @@ func (u *configUses) queryEdits(ctx context.Context, item config.Item, successor
 			for state := range u.states(ctx, u.v.Desk.Having(kind.Name, map[string][]string{query.FacetKind: {kind.Name}})) {
 				kinds := strings.Fields(state.Text(filters.Query.Kinds))
 				applies := slices.Contains(kinds, item.Kind) || len(kinds) == 0 && subject.Has(trait.HasSLA)
-				isPrivate := isOthersView(u.v, state)
+				isPrivate := site.IsOthersView(u.v.Actor.Person, state)
 				if mutations := queryMutations(state, &filters, subject, item, successor); applies && !isPrivate && len(mutations) > 0 {
 					edits = append(edits, desk.Intent{Record: state.ID, Mutations: mutations})
 				}

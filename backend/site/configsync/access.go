@@ -4,11 +4,11 @@ import (
 	"context"
 
 	"holdfast/backend/engine/config"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // Access returns the draft's roles and separation of duties, or the problems of their files.
-func (se *Service) Access(ctx context.Context) (config.Access, []site.ConfigProblem, error) {
+func (se *Service) Access(ctx context.Context) (config.Access, []configedit.ConfigProblem, error) {
 	tree, err := se.draftTreeWith(ctx, "", "")
 	if err != nil {
 		return config.Access{}, nil, err

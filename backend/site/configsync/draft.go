@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/record/textmerge"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 	"holdfast/backend/site/configsync/fileformat"
 )
 
@@ -36,10 +37,10 @@ func (se *Service) commitBy(author record.ID, message string) config.CommitInfo 
 }
 
 // problemViews converts configuration errors or warnings to their API form.
-func problemViews(problems []config.Problem) []site.ConfigProblem {
-	views := make([]site.ConfigProblem, 0, len(problems))
+func problemViews(problems []config.Problem) []configedit.ConfigProblem {
+	views := make([]configedit.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
-		views = append(views, site.ConfigProblem{
+		views = append(views, configedit.ConfigProblem{
 			File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: joinAllowed(p.Allowed), Suggestion: p.Meant,
 		})
 	}
@@ -47,17 +48,17 @@ func problemViews(problems []config.Problem) []site.ConfigProblem {
 }
 
 // Status describes the published configuration and the draft on top of it.
-func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
+func (se *Service) Status(ctx context.Context) (configedit.ConfigStatus, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	current := se.current.Load()
 	draft, tree, err := se.readDraft(ctx)
 	if err != nil {
-		return site.ConfigStatus{}, err
+		return configedit.ConfigStatus{}, err
 	}
 	version, err := se.repository.Version(current.Commit)
 	if err != nil {
-		return site.ConfigStatus{}, err
+		return configedit.ConfigStatus{}, err
 	}
 	published := se.displayTime(version.At)
 	baseTree := current.Tree
@@ -66,18 +67,18 @@ func (se *Service) Status(ctx context.Context) (site.ConfigStatus, error) {
 		baseTree, err = se.repository.ReadTree(ctx, base)
 	}
 	if err != nil {
-		return site.ConfigStatus{}, err
+		return configedit.ConfigStatus{}, err
 	}
 	_, problems, notices := se.env.Schema.Check(tree)
 	notices = append(publishedSinceNotices(baseTree, tree, current.Tree), notices...)
-	status := site.ConfigStatus{
+	status := configedit.ConfigStatus{
 		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
 		Problems: problemViews(config.WithOverlaps(tree, problems)), Notices: problemViews(notices),
-		Files: fileInfos(tree, baseTree), Unused: []site.ConfigLocation{},
+		Files: fileInfos(tree, baseTree), Unused: []configedit.ConfigLocation{},
 		Incomparable: len(se.env.Schema.PreventingComparison(problems)) > 0,
 	}
 	for _, place := range se.env.Schema.UnusedFiles(tree) {
-		status.Unused = append(status.Unused, site.ConfigLocation{Pattern: place.Pattern, Purpose: place.Means})
+		status.Unused = append(status.Unused, configedit.ConfigLocation{Pattern: place.Pattern, Purpose: place.Means})
 	}
 	status.Draft.Changed = len(EditsBetween(baseTree, tree))
 	status.Draft.Waiting = se.hasPendingPublication()
@@ -103,15 +104,15 @@ func (se *Service) hasPendingPublication() bool {
 }
 
 // fileInfos lists the files of tree by path, marking those that differ from the published ones.
-func fileInfos(tree, published config.Tree) []site.ConfigFileInfo {
-	files := make([]site.ConfigFileInfo, 0, len(tree))
+func fileInfos(tree, published config.Tree) []configedit.ConfigFileInfo {
+	files := make([]configedit.ConfigFileInfo, 0, len(tree))
 	for name, text := range tree {
 		before, had := published[name]
-		files = append(files, site.ConfigFileInfo{
+		files = append(files, configedit.ConfigFileInfo{
 			Path: name, Size: len(text), Kind: fileGroup(name), Changed: !had || before != text, Label: config.NameOf(name, text),
 		})
 	}
-	slices.SortFunc(files, func(a, b site.ConfigFileInfo) int { return strings.Compare(a.Path, b.Path) })
+	slices.SortFunc(files, func(a, b configedit.ConfigFileInfo) int { return strings.Compare(a.Path, b.Path) })
 	return files
 }
 
@@ -149,13 +150,13 @@ func (se *Service) File(ctx context.Context, name, commit string) (site.ConfigFi
 }
 
 // FileSchema returns the purpose, outline and keys of the configuration file with that name, and the initial text of a new one.
-func (se *Service) FileSchema(name string) site.ConfigFileSchema {
+func (se *Service) FileSchema(name string) configedit.ConfigFileSchema {
 	schema, _ := se.env.Schema.Describe(se.env.Schema.StoredPath(name))
-	described := site.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: se.env.Schema.InitialText(name)}
+	described := configedit.ConfigFileSchema{Purpose: schema.Means, Outline: schema.Outline(), Template: se.env.Schema.InitialText(name)}
 	for _, key := range fileformat.Keys(se.env.Schema, schema) {
-		explained := site.ConfigKey{Path: key.Path, Meaning: key.Meaning}
+		explained := configedit.ConfigKey{Path: key.Path, Meaning: key.Meaning}
 		for _, value := range key.Values {
-			explained.Values = append(explained.Values, site.ConfigKeyValue(value))
+			explained.Values = append(explained.Values, configedit.ConfigKeyValue(value))
 		}
 		described.Keys = append(described.Keys, explained)
 	}
@@ -176,14 +177,14 @@ func (se *Service) resolveCommit(commit string) (config.Hash, error) {
 
 // Edit saves one file in the draft; an empty text deletes it. base is the commit that the author saw, or "" for a new file. It fails
 // with fault.Conflict if the file was changed or created since.
-func (se *Service) Edit(ctx context.Context, name, text, base string) (site.ConfigEditResult, error) {
+func (se *Service) Edit(ctx context.Context, name, text, base string) (configedit.ConfigEditResult, error) {
 	const op = "program.Edit"
 	name = se.env.Schema.StoredPath(name)
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	if base != string(draft) {
 		var seen site.ConfigFile
@@ -191,10 +192,10 @@ func (se *Service) Edit(ctx context.Context, name, text, base string) (site.Conf
 			seen, err = se.File(ctx, name, base)
 		}
 		if err != nil && !fault.Is(err, fault.NotFound) {
-			return site.ConfigEditResult{}, err
+			return configedit.ConfigEditResult{}, err
 		}
 		if now, err := se.File(ctx, name, ""); err == nil && now.Text != seen.Text {
-			return site.ConfigEditResult{}, fault.New(
+			return configedit.ConfigEditResult{}, fault.New(
 				fault.Conflict,
 				op,
 				i18n.T(
@@ -208,7 +209,7 @@ func (se *Service) Edit(ctx context.Context, name, text, base string) (site.Conf
 		ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, se.commitInfo(ctx, "Edit "+name),
 	)
 	if err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	return se.setDraft(ctx, commit)
 }
@@ -250,21 +251,21 @@ func (se *Service) EditFiles(ctx context.Context, editor record.ID, edit func(co
 }
 
 // setDraft moves the draft to a commit and returns that commit's problems.
-func (se *Service) setDraft(ctx context.Context, commit config.Hash) (site.ConfigEditResult, error) {
+func (se *Service) setDraft(ctx context.Context, commit config.Hash) (configedit.ConfigEditResult, error) {
 	if err := se.moveBranch(ctx, branchDraft, commit); err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	tree, err := se.repository.ReadTree(ctx, commit)
 	if err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	_, problems, notices := se.env.Schema.Check(tree)
 	problems = config.WithOverlaps(tree, problems)
-	return site.ConfigEditResult{Commit: string(commit), Problems: problemViews(problems), Notices: problemViews(notices)}, nil
+	return configedit.ConfigEditResult{Commit: string(commit), Problems: problemViews(problems), Notices: problemViews(notices)}, nil
 }
 
 // Log returns the commits that led to the draft, newest first.
-func (se *Service) Log(ctx context.Context, limit int) ([]site.ConfigCommit, error) {
+func (se *Service) Log(ctx context.Context, limit int) ([]configedit.ConfigCommit, error) {
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
 		return nil, err
@@ -273,13 +274,13 @@ func (se *Service) Log(ctx context.Context, limit int) ([]site.ConfigCommit, err
 	if err != nil {
 		return nil, err
 	}
-	commits := make([]site.ConfigCommit, 0, len(versions))
+	commits := make([]configedit.ConfigCommit, 0, len(versions))
 	for _, v := range versions {
 		published, err := se.repository.IsAncestor(v.Hash, se.current.Load().Commit)
 		if err != nil {
 			return nil, err
 		}
-		commits = append(commits, site.ConfigCommit{
+		commits = append(commits, configedit.ConfigCommit{
 			Hash: string(v.Hash), Author: v.Author, At: se.displayTime(v.At), Message: commitMessageText(v.Message), Published: published,
 		})
 	}
@@ -321,24 +322,24 @@ func (se *Service) Diff(ctx context.Context, from, to string) ([]site.ConfigFile
 var diffMarkers = map[textmerge.LineChange]string{textmerge.Same: " ", textmerge.Added: "+", textmerge.Removed: "-"}
 
 // Revert adds a commit to the draft that undoes the given one. It fails with fault.Conflict if later versions changed the same lines.
-func (se *Service) Revert(ctx context.Context, commit string) (site.ConfigEditResult, error) {
+func (se *Service) Revert(ctx context.Context, commit string) (configedit.ConfigEditResult, error) {
 	const op = "program.Revert"
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	hash, err := config.ParseHash(commit)
 	if err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	reverted, err := se.repository.Revert(ctx, draft, hash, se.commitInfo(ctx, "Revert "+shortHash(hash)))
 	if err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	if len(reverted.Conflicts) > 0 {
-		return site.ConfigEditResult{}, fault.New(
+		return configedit.ConfigEditResult{}, fault.New(
 			fault.Conflict,
 			op,
 			i18n.T(

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/visibility"
 	"holdfast/backend/service/automation"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // maxDryRunExamples limits the matching records that a dry run lists.
@@ -22,15 +22,15 @@ const maxDryRunExamples = 50
 // DryRunRule reports on which records the automation rule in the file name would have fired, using the draft with text as that file's
 // content. It changes nothing, and examines only the newest 5,000 records unless all is set. An invalid draft, or a file without a
 // rule, is fault.Invalid.
-func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) (site.RuleDryRun, error) {
+func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) (configedit.RuleDryRun, error) {
 	const op = "program.Rehearse"
 	loaded, err := se.loadDraftWith(ctx, op, name, text)
 	if err != nil {
-		return site.RuleDryRun{}, err
+		return configedit.RuleDryRun{}, err
 	}
 	at := slices.IndexFunc(loaded.Automation, func(rule automation.Rule) bool { return rule.Do.File == name })
 	if at < 0 {
-		return site.RuleDryRun{}, fault.New(
+		return configedit.RuleDryRun{}, fault.New(
 			fault.Invalid, op, i18n.T("configsync.noRule", "{{.file}} does not contain an automation rule.", "file", name),
 		)
 	}
@@ -39,9 +39,9 @@ func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) 
 
 // dryRun replays the histories of the rule's records that the actor may read, newest first, and counts where the rule would have fired.
 // Unless all is set, it checks only the newest. Those that it leaves out, or does not reach before ctx ends, count as skipped.
-func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (site.RuleDryRun, error) {
+func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (configedit.RuleDryRun, error) {
 	now := se.env.Wall()
-	result := site.RuleDryRun{Examples: []site.RuleDryRunMatch{}}
+	result := configedit.RuleDryRun{Examples: []configedit.RuleDryRunMatch{}}
 	rows := rowsOf(se.env.Tables().ForReader(visibility.For(se.env.Store, se.actor(ctx).Person)), rule.Kinds)
 	for _, row := range PreviewRows(rows, all) {
 		if ctx.Err() != nil {
@@ -65,7 +65,7 @@ func (se *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds reco
 		result.Matched++
 		result.Times += len(times)
 		if len(result.Examples) < maxDryRunExamples {
-			result.Examples = append(result.Examples, site.RuleDryRunMatch{
+			result.Examples = append(result.Examples, configedit.RuleDryRunMatch{
 				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1],
 				Times: len(times),
 			})

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/format/icalendar"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // maxOccurrences limits the upcoming times that a form shows.
@@ -26,10 +27,10 @@ type Occurrences func(loaded *config.Configuration, key string, now time.Time, l
 
 // Form parses a file for a form or, if value is set, first writes that value into the text. It also returns the file's errors and the next
 // times of a calendar without errors, or of a schedule if the whole draft has none. Nothing is saved.
-func (se *Service) Form(ctx context.Context, name, text string, value map[string]any) (site.ConfigForm, error) {
+func (se *Service) Form(ctx context.Context, name, text string, value map[string]any) (configedit.ConfigForm, error) {
 	schema, known := se.env.Schema.Describe(name)
 	if !known {
-		return site.ConfigForm{}, fault.New(
+		return configedit.ConfigForm{}, fault.New(
 			fault.Invalid, "program.Form",
 			i18n.T("configsync.noForm", "{{.file}} is not a recognised configuration file, so it has no form.", "file", name),
 		)
@@ -37,14 +38,14 @@ func (se *Service) Form(ctx context.Context, name, text string, value map[string
 	if value != nil {
 		var err error
 		if text, err = config.Rewrite(text, value, schema.Shape); err != nil {
-			return site.ConfigForm{}, err
+			return configedit.ConfigForm{}, err
 		}
 	}
 	tree, err := se.draftTreeWith(ctx, name, text)
 	if err != nil {
-		return site.ConfigForm{}, err
+		return configedit.ConfigForm{}, err
 	}
-	form := site.ConfigForm{Text: text, Value: map[string]any{}, Problems: []site.ConfigProblem{}, Opens: []site.TimeSpan{}}
+	form := configedit.ConfigForm{Text: text, Value: map[string]any{}, Problems: []configedit.ConfigProblem{}, Opens: []site.TimeSpan{}}
 	if read, err := config.ParseYAML(text); err == nil {
 		if values, isMap := read.(map[string]any); isMap {
 			form.Value = values
@@ -96,13 +97,13 @@ func (se *Service) draftTreeWith(ctx context.Context, name, text string) (config
 }
 
 // Holidays reads the holidays in an iCalendar file.
-func (se *Service) Holidays(text string) (site.Holidays, error) {
+func (se *Service) Holidays(text string) (configedit.Holidays, error) {
 	found, err := icalendar.ReadHolidays(text, sla.DateOf(se.env.Wall().In(se.env.Zone())))
-	view := site.Holidays{
-		Days: make([]site.Holiday, 0, len(found.Days)), Left: found.Skipped, LastYear: found.LastYear, Reversed: found.Reversed,
+	view := configedit.Holidays{
+		Days: make([]configedit.Holiday, 0, len(found.Days)), Left: found.Skipped, LastYear: found.LastYear, Reversed: found.Reversed,
 	}
 	for _, d := range found.Days {
-		view.Days = append(view.Days, site.Holiday{
+		view.Days = append(view.Days, configedit.Holiday{
 			From: d.From.String(), To: d.To.String(), Yearly: d.Yearly, Name: d.Name, Group: d.Group, Observance: d.Observance,
 		})
 	}

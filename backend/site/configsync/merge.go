@@ -6,7 +6,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // mergePublishedIntoDraft merges the published version into the draft and returns the draft's new commit. A conflict keeps both
@@ -31,15 +31,15 @@ func (se *Service) mergePublishedIntoDraft(ctx context.Context, message string) 
 
 // Merge merges an unpublished version, which another publication overtook, into the draft. A conflict keeps both versions, and the
 // result names the files.
-func (se *Service) Merge(ctx context.Context, commit string) (site.Publication, error) {
+func (se *Service) Merge(ctx context.Context, commit string) (configedit.Publication, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	hash, err := config.ParseHash(commit)
 	if err != nil {
-		return site.Publication{}, err
+		return configedit.Publication{}, err
 	}
 	if _, err := se.repository.Version(hash); err != nil {
-		return site.Publication{}, fault.Wrap(
+		return configedit.Publication{}, fault.Wrap(
 			err,
 			fault.NotFound,
 			"program.Merge",
@@ -52,13 +52,13 @@ func (se *Service) Merge(ctx context.Context, commit string) (site.Publication, 
 	}
 	draft, err := se.repository.Head(branchDraft)
 	if err != nil {
-		return site.Publication{}, err
+		return configedit.Publication{}, err
 	}
 	merged, err := se.repository.MergeKeepingBoth(ctx, draft, hash, se.commitInfo(ctx, "Merge "+shortHash(hash)))
 	if err != nil {
-		return site.Publication{}, err
+		return configedit.Publication{}, err
 	}
-	result := site.Publication{State: "merged", Commit: string(merged.Commit)}
+	result := configedit.Publication{State: "merged", Commit: string(merged.Commit)}
 	if len(merged.Conflicts) > 0 {
 		result = conflictResult(merged.Commit, merged.Conflicts, "ours", "theirs")
 	}

@@ -14,20 +14,22 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
+	"holdfast/backend/site/parked"
 	"holdfast/backend/site/storewatch"
 )
 
 // Publish validates the draft and submits it to the cluster, merging it first if the published branch has moved. The result's state
 // reports errors in the draft and merge conflicts; offline, the publication stays tentative. It fails with fault.Forbidden if the user
 // may not publish, or may not make the draft's changes, and with CodeSharedDraft if it has other people's edits that were not accepted.
-func (se *Service) Publish(ctx context.Context, message string) (site.Publication, error) {
+func (se *Service) Publish(ctx context.Context, message string) (configedit.Publication, error) {
 	const op = "program.Publish"
 	may, err := se.env.Desk().Has(se.actor(ctx).Person, policy.ConfigPublish)
 	if err != nil {
-		return site.Publication{}, err
+		return configedit.Publication{}, err
 	}
 	if !may {
-		return site.Publication{}, fault.New(
+		return configedit.Publication{}, fault.New(
 			fault.Forbidden,
 			op,
 			i18n.T(
@@ -41,7 +43,7 @@ func (se *Service) Publish(ctx context.Context, message string) (site.Publicatio
 
 // publishDraft submits the configuration draft for publication and waits for the result. It does not require config.publish: the leader
 // checks that again, and a node may publish when it founds a cluster.
-func (se *Service) publishDraft(ctx context.Context, message string) (site.Publication, error) {
+func (se *Service) publishDraft(ctx context.Context, message string) (configedit.Publication, error) {
 	se.publishMu.Lock()
 	publication, err := se.submitAndAwait(ctx, message)
 	se.publishMu.Unlock()
@@ -52,7 +54,7 @@ func (se *Service) publishDraft(ctx context.Context, message string) (site.Publi
 // submitAndAwait submits the draft and applies it locally once it is committed, or reports the state "waiting" if there is no outcome
 // within outcomeTimeout. If another publication wins, it merges and submits again, at most maxPublishAttempts times; any other rejection is
 // fault.Forbidden. After a conflict, the published version is merged into the draft for review.
-func (se *Service) submitAndAwait(ctx context.Context, message string) (site.Publication, error) {
+func (se *Service) submitAndAwait(ctx context.Context, message string) (configedit.Publication, error) {
 	const op = "program.Publish"
 	merged := false
 	for range maxPublishAttempts {
@@ -86,7 +88,7 @@ func (se *Service) submitAndAwait(ctx context.Context, message string) (site.Pub
 			return publication, err
 		}
 	}
-	return site.Publication{}, fault.New(
+	return configedit.Publication{}, fault.New(
 		fault.Conflict, op,
 		i18n.T("configsync.publishConflict", "Other users published at the same time. Your draft is kept; publish it again."),
 	)
@@ -97,16 +99,16 @@ const maxPublishAttempts = 5
 
 // submit squashes or merges the draft into one commit on top of the published version, validates it, and saves the edit that publishes it,
 // without waiting for the outcome. If it returns a zero edit id, the result's state says why nothing was submitted.
-func (se *Service) submit(ctx context.Context, message string) (site.Publication, record.EditID, error) {
+func (se *Service) submit(ctx context.Context, message string) (configedit.Publication, record.EditID, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	var none record.EditID
 	from, published, err := se.publicationBase(ctx)
 	if err != nil {
-		return site.Publication{}, none, err
+		return configedit.Publication{}, none, err
 	}
 	if err := se.announceOthersEdits(ctx, published); err != nil {
-		return site.Publication{}, none, err
+		return configedit.Publication{}, none, err
 	}
 	draft, conflicts, err := se.rebaseDraft(ctx, published, message)
 	if err != nil || len(conflicts) > 0 {
@@ -117,25 +119,25 @@ func (se *Service) submit(ctx context.Context, message string) (site.Publication
 		if se.pendingCommit() == published {
 			state = "waiting"
 		}
-		return site.Publication{State: state, Commit: string(published)}, none, nil
+		return configedit.Publication{State: state, Commit: string(published)}, none, nil
 	}
 	tree, err := se.repository.ReadTree(ctx, draft)
 	if err != nil {
-		return site.Publication{}, none, err
+		return configedit.Publication{}, none, err
 	}
 	if problems := config.WithOverlaps(tree, se.refusals(published, tree)); len(problems) > 0 {
-		return site.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
+		return configedit.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
 	loaded, _ := se.env.Schema.Load(tree)
 	if draft, err = se.keepOriginalCurrency(ctx, published, draft, loaded, message); err != nil {
-		return site.Publication{}, none, err
+		return configedit.Publication{}, none, err
 	}
 	pack, err := se.repository.Pack(ctx, commitsKnownEverywhere(from), []config.Hash{draft})
 	if err != nil {
-		return site.Publication{}, none, err
+		return configedit.Publication{}, none, err
 	}
 	edit, err := se.env.Desk().Publish(ctx, se.actor(ctx), string(from), string(draft), pack)
-	return site.Publication{Commit: string(draft)}, edit, err
+	return configedit.Publication{Commit: string(draft)}, edit, err
 }
 
 // publicationBase imports the committed publications, and returns the commit that the next publication's compare-and-swap expects (from)
@@ -244,8 +246,8 @@ func EditsBetween(before, after config.Tree) []config.FileEdit {
 }
 
 // conflictResult describes the conflicts of a merge, in which the draft was one side and the other version the other.
-func conflictResult(commit config.Hash, conflicts []config.FileConflict, draftSide, otherSide string) site.Publication {
-	result := site.Publication{State: "conflict", Commit: string(commit)}
+func conflictResult(commit config.Hash, conflicts []config.FileConflict, draftSide, otherSide string) configedit.Publication {
+	result := configedit.Publication{State: "conflict", Commit: string(commit)}
 	for _, conflict := range conflicts {
 		result.Conflicts = append(result.Conflicts, conflict.Path)
 		if conflict.IsRemovedBy(draftSide) {
@@ -366,7 +368,7 @@ func (se *Service) OvertakenPublications(ctx context.Context) ([]*record.Edit, e
 			}
 		}
 	}
-	parked, err := site.AllParked(ctx, se.env.Store)
+	parked, err := parked.All(ctx, se.env.Store)
 	var found []*record.Edit
 	for _, p := range parked {
 		own := p.Edit.ID.Device == se.env.Device && p.Edit.Action == desk.ActionPublish && !settled[p.Edit.ID]

@@ -6,19 +6,19 @@ import (
 	"slices"
 
 	"holdfast/backend/engine/config"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // StarterUpdates lists the starter pack's files that the draft lacks or that have additions.
-func (se *Service) StarterUpdates(ctx context.Context) (site.StarterUpdates, error) {
+func (se *Service) StarterUpdates(ctx context.Context) (configedit.StarterUpdates, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	_, _, additions, err := se.starterUpdates(ctx)
-	return site.StarterUpdates{Files: append([]string{}, slices.Sorted(maps.Keys(additions))...)}, err
+	return configedit.StarterUpdates{Files: append([]string{}, slices.Sorted(maps.Keys(additions))...)}, err
 }
 
 // ApplyStarterUpdates adds the files that StarterUpdates lists to the draft, for review. If any are chosen, it adds only those.
-func (se *Service) ApplyStarterUpdates(ctx context.Context, chosen []string) (site.ConfigEditResult, error) {
+func (se *Service) ApplyStarterUpdates(ctx context.Context, chosen []string) (configedit.ConfigEditResult, error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	draft, tree, additions, err := se.starterUpdates(ctx)
@@ -26,7 +26,9 @@ func (se *Service) ApplyStarterUpdates(ctx context.Context, chosen []string) (si
 		maps.DeleteFunc(additions, func(file, _ string) bool { return !slices.Contains(chosen, file) })
 	}
 	if err != nil || len(additions) == 0 {
-		return site.ConfigEditResult{Commit: string(draft), Problems: []site.ConfigProblem{}, Notices: []site.ConfigProblem{}}, err
+		return configedit.ConfigEditResult{
+			Commit: string(draft), Problems: []configedit.ConfigProblem{}, Notices: []configedit.ConfigProblem{},
+		}, err
 	}
 	after := maps.Clone(tree)
 	maps.Copy(after, additions)
@@ -34,7 +36,7 @@ func (se *Service) ApplyStarterUpdates(ctx context.Context, chosen []string) (si
 		ctx, []config.Hash{draft}, EditsBetween(tree, after), se.commitInfo(ctx, "Add new items from the starter pack"),
 	)
 	if err != nil {
-		return site.ConfigEditResult{}, err
+		return configedit.ConfigEditResult{}, err
 	}
 	return se.setDraft(ctx, commit)
 }

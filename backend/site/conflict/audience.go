@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"cmp"
@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site/parked"
 )
 
 // conflictEscalation is how long a sync conflict stays with the people involved before it also goes to a team lead.
@@ -25,15 +26,15 @@ type conflictParties struct {
 	edits  []record.EditID // the conflict arose when the last of them was decided
 }
 
-func PartiesToField(v *Services, conflict conflictedField) conflictParties {
+func partiesToField(v *Reviewer, conflict conflictedField) conflictParties {
 	parties := conflictParties{record: conflict.state}
 	for _, value := range slices.Backward(conflict.state.Fields[conflict.definition.Name].Values) {
-		parties.people, parties.edits = append(parties.people, v.resolveOrigin(value).Author), append(parties.edits, value.Edit)
+		parties.people, parties.edits = append(parties.people, v.ResolveOrigin(value).Author), append(parties.edits, value.Edit)
 	}
 	return parties
 }
 
-func PartiesToAction(v *Services, records *desk.RecordCache, action ParkedAction) conflictParties {
+func partiesToAction(v *Reviewer, records *desk.RecordCache, action parked.Action) conflictParties {
 	first := action.Parts[0].Edit.ID
 	state, _, err := subjectOf(v, action)
 	records.Fail(err)
@@ -70,9 +71,9 @@ type conflictDelivery struct {
 	since              time.Time
 }
 
-// DeliveryAt returns the delivery to the actor at now. The day until an escalation counts from the sync that revealed the conflict,
+// deliveryAt returns the delivery to the actor at now. The day until an escalation counts from the sync that revealed the conflict,
 // however long its edits were offline.
-func (p conflictParties) DeliveryAt(v *Services, records *desk.RecordCache, now time.Time) conflictDelivery {
+func (p conflictParties) deliveryAt(v *Reviewer, records *desk.RecordCache, now time.Time) conflictDelivery {
 	isInvolved := slices.Contains(p.people, v.Actor.Person)
 	if !isInvolved && !p.escalatesTo(records, v.Actor.Person) {
 		return conflictDelivery{}
@@ -124,21 +125,21 @@ type ConflictNotice struct {
 	Escalated bool      `json:"escalated,omitempty" doc:"it has been open for a day, and has passed to the reader"`
 }
 
-// NewestConflict returns the open conflict that went to the actor last, or nil. One sync can bring hundreds, and one notice is enough.
-func NewestConflict(ctx context.Context, v *Services, now time.Time) (newest *ConflictNotice, err error) {
-	fields, actions, err := OpenConflicts(ctx, v)
+// Newest returns the open conflict that went to the actor last, or nil. One sync can bring hundreds, and one notice is enough.
+func Newest(ctx context.Context, v *Reviewer, now time.Time) (newest *ConflictNotice, err error) {
+	fields, actions, err := Open(ctx, v)
 	records := v.Desk.Records()
 	add := func(p conflictParties) {
-		if delivery := p.DeliveryAt(v, records, now); delivery.IsDue && (newest == nil || delivery.since.After(newest.At)) {
+		if delivery := p.deliveryAt(v, records, now); delivery.IsDue && (newest == nil || delivery.since.After(newest.At)) {
 			title := cmp.Or(p.record, &record.State{}).Text(trait.FieldTitle)
 			newest = &ConflictNotice{title, delivery.since, delivery.IsEscalated}
 		}
 	}
 	for _, field := range fields {
-		add(PartiesToField(v, field))
+		add(partiesToField(v, field))
 	}
 	for _, action := range actions {
-		add(PartiesToAction(v, records, action))
+		add(partiesToAction(v, records, action))
 	}
 	doubleWork, findErr := FindDoubleWork(v)
 	for i := range doubleWork {

@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"context"
@@ -10,16 +10,16 @@ import (
 )
 
 const (
-	DefaultCommitTimeout = 30 * time.Second
+	defaultCommitTimeout = 30 * time.Second
 	// offlineTimeout is how long to wait before giving up on a device that is offline or paused.
 	offlineTimeout     = 4 * time.Second
 	commitPollInterval = 25 * time.Millisecond
 )
 
-// AwaitCommit waits until this device's edits are no longer tentative, whether applied or parked, and reports whether that happened within
+// awaitCommit waits until this device's edits are no longer tentative, whether applied or parked, and reports whether that happened within
 // the timeout. It gives up after offlineTimeout if the device is offline or paused. It ignores the blocked edits that lastOwnEdits leaves
 // out, so it can report true while those are still pending.
-func AwaitCommit(ctx context.Context, v *Services, timeout time.Duration) (committed bool, err error) {
+func awaitCommit(ctx context.Context, v *Reviewer, timeout time.Duration) (committed bool, err error) {
 	last, err := lastOwnEdits(v)
 	if err != nil {
 		return false, err
@@ -34,7 +34,7 @@ func AwaitCommit(ctx context.Context, v *Services, timeout time.Duration) (commi
 		if len(last) == 0 || waited > timeout {
 			return len(last) == 0, nil
 		}
-		if state := v.Sync.Status().State; waited > offlineTimeout && (state == "cut_off" || state == "paused") {
+		if state := v.SyncStatus().State; waited > offlineTimeout && (state == "cut_off" || state == "paused") {
 			return false, nil
 		}
 		select {
@@ -46,14 +46,14 @@ func AwaitCommit(ctx context.Context, v *Services, timeout time.Duration) (commi
 }
 
 // isPending reports whether an edit is still tentative: stored on this device, but neither committed nor parked.
-func isPending(v *Services, id record.EditID) bool {
+func isPending(v *Reviewer, id record.EditID) bool {
 	_, pending := v.Store.PendingEdit(id)
 	return pending
 }
 
 // lastOwnEdits returns the id of this device's last tentative edit in each space; the earlier ones are committed before it. It ignores
 // an edit that is blocked by a missing record or needs a newer version, and all that follow it.
-func lastOwnEdits(v *Services) ([]record.EditID, error) {
+func lastOwnEdits(v *Reviewer) ([]record.EditID, error) {
 	var last []record.EditID
 	for _, space := range v.Store.Spaces() {
 		var own record.EditID
@@ -65,7 +65,7 @@ func lastOwnEdits(v *Services) ([]record.EditID, error) {
 			if err != nil {
 				return nil, err
 			}
-			if len(missing) > 0 || v.isFromNewerVersion(edit) {
+			if len(missing) > 0 || v.IsFromNewerVersion(edit) {
 				break
 			}
 			own = edit.ID
@@ -93,16 +93,16 @@ type CommitWaitInputBody struct {
 
 // WaitForCommit waits until this device's edits are committed or the timeout passes, and returns which happened. If the request
 // has a mark (the device's newest edit ids at an earlier time, from GetEditMark), it also lists the edits since then that were parked.
-func WaitForCommit(ctx context.Context, r *ReadContext, in *CommitWaitInputBody) (CommitWaitResult, error) {
-	timeout := DefaultCommitTimeout
+func WaitForCommit(ctx context.Context, r *Reviewer, in *CommitWaitInputBody) (CommitWaitResult, error) {
+	timeout := defaultCommitTimeout
 	if in.Seconds > 0 {
 		timeout = time.Duration(in.Seconds) * time.Second
 	}
-	committed, err := AwaitCommit(ctx, r.Services, timeout)
-	status := r.Sync.Status()
+	committed, err := awaitCommit(ctx, r, timeout)
+	status := r.SyncStatus()
 	result := CommitWaitResult{Committed: committed, Waiting: r.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
 	if err == nil && in.Mark != nil {
-		result.Refused, err = RefusedAfter(ctx, r.Services, in.Mark)
+		result.Refused, err = refusedAfter(ctx, r, in.Mark)
 	}
 	return result, err
 }

@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"cmp"
@@ -10,12 +10,14 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/site"
+	"holdfast/backend/site/parked"
 )
 
 // DecisionConflict describes the decision that a parked action has met.
 type DecisionConflict struct {
-	By       *Ref `json:"by,omitempty" doc:"who made the current decision; absent for the system"`
-	CanApply bool `json:"canApply" doc:"retrying the edit would succeed for the reader"`
+	By       *site.Ref `json:"by,omitempty" doc:"who made the current decision; absent for the system"`
+	CanApply bool      `json:"canApply" doc:"retrying the edit would succeed for the reader"`
 }
 
 // metDecision is the decision because of which an action was parked. It is read from the current record instead of a stored sentence, so
@@ -31,13 +33,13 @@ type metDecision struct {
 
 // decisionMetBy returns the decision that an action met, or nil if it was parked for another reason or no difference remains. Of
 // several records, it takes the one that was decided last.
-func decisionMetBy(v *Services, action ParkedAction) (newest *metDecision, err error) {
-	cause := action.cause()
+func decisionMetBy(v *Reviewer, action parked.Action) (newest *metDecision, err error) {
+	cause := action.Cause()
 	if desk.MetReply(cause.Outcome.Reason) ||
-		!desk.IsConcurrentDecision(cause.Outcome.Reason) && reasonCode(cause) != record.ReasonClaimed {
+		!desk.IsConcurrentDecision(cause.Outcome.Reason) && parked.ReasonCode(cause) != record.ReasonClaimed {
 		return nil, nil
 	}
-	for _, id := range editedRecords(cause.Edit) {
+	for _, id := range parked.EditedRecords(cause.Edit) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -50,15 +52,15 @@ func decisionMetBy(v *Services, action ParkedAction) (newest *metDecision, err e
 			continue
 		}
 		met := &metDecision{state: state, kind: kind, wanted: desk.ValuesSetBy(cause.Edit.Mutations)[id]}
-		final := desk.ValuesSetBy(action.asOneEdit().Mutations)[id]
+		final := desk.ValuesSetBy(action.AsOneEdit().Mutations)[id]
 		for name := range met.wanted {
 			met.wanted[name] = final[name]
 		}
 		if met.findMerge(v, cause) || met.findPeriod(cause) {
 			return met, nil
 		}
-		if reasonCode(cause) != string(workflow.NotAllowed) { // the status is not what it lost over
-			delete(met.wanted, StateField(kind))
+		if parked.ReasonCode(cause) != string(workflow.NotAllowed) { // the status is not what it lost over
+			delete(met.wanted, site.StateField(kind))
 		}
 		if met.findFields(v); len(met.fields) > 0 && (newest == nil || met.At > newest.At) {
 			newest, met.own = met, met.fields
@@ -68,12 +70,12 @@ func decisionMetBy(v *Services, action ParkedAction) (newest *metDecision, err e
 }
 
 // findMerge finds the fields of both sides and reports true if one of them is a merge.
-func (d *metDecision) findMerge(v *Services, cause store.ParkedEdit) bool {
+func (d *metDecision) findMerge(v *Reviewer, cause store.ParkedEdit) bool {
 	rules := v.Desk.RulesOf(d.kind.Name)
 	own, other := []string{rules.MergeField}, v.Desk.DecisionMissedByMerge(d.state, cause.Edit)
 	if desk.MetMerge(cause.Outcome.Reason) && len(d.state.Shown(rules.MergeField)) > 0 {
 		own, other = rules.Together, own
-		if status := StateField(d.kind); len(d.wanted[status]) > 0 {
+		if status := site.StateField(d.kind); len(d.wanted[status]) > 0 {
 			own = []string{status}
 		}
 	}
@@ -106,12 +108,12 @@ func (d *metDecision) findPeriod(cause store.ParkedEdit) bool {
 
 // findFields finds the disputed fields, and the newest edit that set one of them. If both people chose the same status, that still
 // describes what they did, unless they differ in a joint decision such as who gets an asset.
-func (d *metDecision) findFields(v *Services) {
-	status, _ := d.kind.Field(StateField(d.kind))
+func (d *metDecision) findFields(v *Reviewer) {
+	status, _ := d.kind.Field(site.StateField(d.kind))
 	wantedStatus, setsStatus := d.wanted[status.Name]
 	var decided record.Origin
 	if values := d.state.Fields[status.Name].Values; len(values) > 0 {
-		decided = v.resolveOrigin(values[0])
+		decided = v.ResolveOrigin(values[0])
 	}
 	for _, field := range d.kind.Fields {
 		wanted, isSet := d.wanted[field.Name]
@@ -119,7 +121,7 @@ func (d *metDecision) findFields(v *Services) {
 		if !isSet || len(values) == 0 || field.Hidden || wanted.Equal(values[0].Value) {
 			continue
 		}
-		if origin := v.resolveOrigin(values[0]); !setsStatus || origin.Edit == decided.Edit {
+		if origin := v.ResolveOrigin(values[0]); !setsStatus || origin.Edit == decided.Edit {
 			if d.fields = append(d.fields, field); origin.At >= d.At {
 				d.Origin = origin
 			}
@@ -134,7 +136,7 @@ func (d *metDecision) findFields(v *Services) {
 }
 
 // describe says in an action's view who decided what and when.
-func (d *metDecision) describe(v *Services, view *ParkedEdit) {
+func (d *metDecision) describe(v *Reviewer, view *ParkedEdit) {
 	view.Decision = &DecisionConflict{By: v.Ref(d.Author), CanApply: view.Options.Apply}
 	own := d.deed(v, d.own, view.By, view.At, func(field string) record.Value { return d.wanted[field] })
 	other := d.deed(v, d.fields, view.Decision.By, d.When().Time(), d.state.Shown)
@@ -157,7 +159,7 @@ func (d *metDecision) describe(v *Services, view *ParkedEdit) {
 }
 
 // reasons returns the texts that were entered with the current status, and a sentence for each that was corrected since.
-func (d *metDecision) reasons(v *Services) (texts, corrections []i18n.Text) {
+func (d *metDecision) reasons(v *Reviewer) (texts, corrections []i18n.Text) {
 	machine, hasWorkflow := v.Desk.WorkflowOf(d.state)
 	if !hasWorkflow || d.fields[0].Rule != record.RuleState {
 		return nil, nil
@@ -165,7 +167,7 @@ func (d *metDecision) reasons(v *Services) (texts, corrections []i18n.Text) {
 	for _, name := range machine.Required("", d.state.Text(d.fields[0].Name)) {
 		field, _ := d.kind.Field(name)
 		isText := field.Type == record.TypeText || field.Type == record.TypeMarkdown
-		switch by, text := d.state.Origin(name), i18n.Verbatim(v.displayUnescaped(d.kind.Name, field, d.state.Shown(name))); {
+		switch by, text := d.state.Origin(name), i18n.Verbatim(v.DisplayUnescaped(d.kind.Name, field, d.state.Shown(name))); {
 		case !isText || d.state.Text(name) == "":
 		case by.Edit == d.Edit || by.At > d.At && d.state.Shown(name).IsErased():
 			texts = append(texts, text)
@@ -178,7 +180,9 @@ func (d *metDecision) reasons(v *Services) (texts, corrections []i18n.Text) {
 }
 
 // deed says what one of the two people did, without a full stop. A status that the site has renamed is quoted.
-func (d *metDecision) deed(v *Services, decided []record.Definition, by *Ref, at time.Time, chosen func(string) record.Value) i18n.Text {
+func (d *metDecision) deed(
+	v *Reviewer, decided []record.Definition, by *site.Ref, at time.Time, chosen func(string) record.Value,
+) i18n.Text {
 	name, when := cmp.Or(by.TitleOrEmpty(), "Holdfast"), momentInWords(v, at)
 	byReader := func(you, other i18n.Text) i18n.Text {
 		if by != nil && by.ID == v.Actor.Person.String() {
@@ -193,7 +197,7 @@ func (d *metDecision) deed(v *Services, decided []record.Definition, by *Ref, at
 		)
 	}
 	if field := decided[0].Name; field == v.Desk.RulesOf(d.kind.Name).MergeField && len(chosen(field)) > 0 {
-		into := cmp.Or(v.Ref(chosen(field).AsRef()), &Ref{})
+		into := cmp.Or(v.Ref(chosen(field).AsRef()), &site.Ref{})
 		other := cmp.Or(into.Number, into.Title)
 		return byReader(
 			i18n.T("api.youMerged", "You merged it into {{.other}} {{.when}}", "other", other, "when", when),
@@ -225,7 +229,7 @@ func (d *metDecision) deed(v *Services, decided []record.Definition, by *Ref, at
 			i18n.T("api.personSetFields", "{{.person}} changed {{.fields}} {{.when}}", "person", name, "when", when, "fields", fields),
 		)
 	}
-	label := v.display(d.kind.Name, decided[0], chosen(decided[0].Name))
+	label := v.Display(d.kind.Name, decided[0], chosen(decided[0].Name))
 	switch {
 	case i18n.IsLabelOf(label, "Resolved"):
 		return byReader(
@@ -246,10 +250,10 @@ func (d *metDecision) deed(v *Services, decided []record.Definition, by *Ref, at
 }
 
 // momentInWords returns a time in the site's zone, with its date unless that is today.
-func momentInWords(v *Services, at time.Time) i18n.Text {
+func momentInWords(v *Reviewer, at time.Time) i18n.Text {
 	at = at.In(v.Zone())
 	if at.Format(time.DateOnly) == v.Now().In(v.Zone()).Format(time.DateOnly) {
-		return i18n.T("api.atTime", "at {{.time}}", "time", v.locale.Time(at))
+		return i18n.T("api.atTime", "at {{.time}}", "time", v.Locale.Time(at))
 	}
-	return i18n.T("api.onDayAtTime", "on {{.day}} at {{.time}}", "day", i18n.Date(at), "time", v.locale.Time(at))
+	return i18n.T("api.onDayAtTime", "on {{.day}} at {{.time}}", "day", i18n.Date(at), "time", v.Locale.Time(at))
 }

@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"cmp"
@@ -11,16 +11,17 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/doublework"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // DoubleWork is something that people did twice because they could not see each other's edits.
 type DoubleWork struct {
-	ID       string          `json:"id"`
-	Type     string          `json:"type" doc:"such as renewal, email_address, technician, licence_seat, stock or major_incident"`
-	Sentence i18n.Text       `json:"sentence" doc:"who did what, and how to correct it"`
-	Records  []RecordSummary `json:"records"`
-	People   []Ref           `json:"people" doc:"who did the work"`
-	Mine     bool            `json:"mine"`
+	ID       string               `json:"id"`
+	Type     string               `json:"type" doc:"such as renewal, email_address, technician, licence_seat, stock or major_incident"`
+	Sentence i18n.Text            `json:"sentence" doc:"who did what, and how to correct it"`
+	Records  []site.RecordSummary `json:"records"`
+	People   []site.Ref           `json:"people" doc:"who did the work"`
+	Mine     bool                 `json:"mine"`
 
 	Refusal   i18n.Text `json:"refusal,omitzero" doc:"why the reader cannot accept it"`
 	Escalated bool      `json:"escalated,omitempty" doc:"it has been open for a day, and has passed to the reader"`
@@ -35,46 +36,23 @@ func (w *DoubleWork) Includes(row record.Change) bool {
 	})
 }
 
-// DoubleWorkRules returns a Module.DoubleWork for rules that need no services.
-func DoubleWorkRules(rules ...doublework.Rule) func(*Services) []doublework.Rule {
-	return func(*Services) []doublework.Rule { return rules }
-}
-
-// doubleWorkSource returns the unfiltered records and the rules of all areas, because all readers share one index.
-func doubleWorkSource(v *Services) doublework.Source {
-	all := v.all()
-	source := doublework.Source{Desk: all.Desk, Tables: all.Tables, Now: all.Now()}
-	for i := range all.Extensions.All {
-		if rules := all.Extensions.All[i].DoubleWork; rules != nil {
-			source.Rules = append(source.Rules, rules(all)...)
-		}
-	}
-	return source
-}
-
 // FindDoubleWork returns the findings of which the reader may see every record.
-func FindDoubleWork(v *Services) ([]DoubleWork, error) {
-	views, source, records := []DoubleWork{}, doubleWorkSource(v), v.Desk.Records()
+func FindDoubleWork(v *Reviewer) ([]DoubleWork, error) {
+	views, records, now := []DoubleWork{}, v.Desk.Records(), v.Now()
 	isHidden := func(id record.ID) bool { return records.Get(id) == nil || records.Get(id).IsPlaceholder() }
-	for _, rule := range source.Rules {
-		findings, err := SiteCache[doublework.Index](v).Find(source, &rule)
-		if err != nil {
-			return nil, err
+	err := v.EachDoubleWork(func(rule *doublework.Rule, finding doublework.Finding) {
+		if slices.ContainsFunc(finding.Records(), isHidden) {
+			return
 		}
-		for _, finding := range findings {
-			if slices.ContainsFunc(finding.Records(), isHidden) {
-				continue
-			}
-			if view := doubleWorkView(v, records, &rule, finding); !view.Sentence.IsZero() {
-				view.Escalated = partiesToDoubleWork(records, &view).DeliveryAt(v, records, source.Now).IsEscalated
-				views = append(views, view)
-			}
+		if view := doubleWorkView(v, records, rule, finding); !view.Sentence.IsZero() {
+			view.Escalated = partiesToDoubleWork(records, &view).deliveryAt(v, records, now).IsEscalated
+			views = append(views, view)
 		}
-	}
-	return views, records.Err()
+	})
+	return views, cmp.Or(err, records.Err())
 }
 
-func doubleWorkView(v *Services, records *desk.RecordCache, rule *doublework.Rule, finding doublework.Finding) DoubleWork {
+func doubleWorkView(v *Reviewer, records *desk.RecordCache, rule *doublework.Rule, finding doublework.Finding) DoubleWork {
 	view := DoubleWork{ID: finding.ID, Type: rule.Name, Mine: slices.Contains(finding.People(), v.Actor.Person), Finding: finding}
 	for _, id := range finding.Records() {
 		view.Records = append(view.Records, v.RecordSummary(id))
@@ -91,20 +69,14 @@ func doubleWorkView(v *Services, records *desk.RecordCache, rule *doublework.Rul
 	return view
 }
 
-// acceptVisibleWork keeps newly saved edits from being flagged together with work that their author could see.
-func acceptVisibleWork(ctx context.Context, v *Services, saved []record.Draft, ids []record.EditID) {
-	// The edits are saved, so the request must not fail. After an error they are flagged, and a person can accept them.
-	_ = SiteCache[doublework.Index](v).AcceptVisible(ctx, doubleWorkSource(v), v.Desk, saved, ids)
-}
-
 // DoubleWorkList lists the double work that is neither corrected nor accepted.
 type DoubleWorkList struct {
 	DoubleWork []DoubleWork `json:"doubleWork"`
 }
 
 // AcceptDoubleWork marks a finding as intended. It fails with fault.NotFound if the reader has no such finding.
-func AcceptDoubleWork(ctx context.Context, r *ReadContext, finding string) (DoubleWorkList, error) {
-	found, err := FindDoubleWork(r.Services)
+func AcceptDoubleWork(ctx context.Context, r *Reviewer, finding string) (DoubleWorkList, error) {
+	found, err := FindDoubleWork(r)
 	at := slices.IndexFunc(found, func(w DoubleWork) bool { return w.ID == finding })
 	if at < 0 {
 		message := i18n.T("api.doubleWorkGone", "This duplicate work has been resolved or has changed. Check the sync conflicts again.")

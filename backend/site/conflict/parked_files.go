@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site/parked"
 )
 
 // ParkedFile is a file that a parked action would attach.
@@ -20,11 +21,11 @@ type ParkedFile struct {
 	State string `json:"state" enum:"here,coming,waiting,elsewhere"`
 }
 
-// Files returns the files that came with an action, or that its replies list. Those of compromised devices are not offered.
-func (a ParkedAction) Files(v *Services) (files []attachment.File) {
+// filesOf returns the files that came with an action, or that its replies list. Those of compromised devices are not offered.
+func filesOf(v *Reviewer, a parked.Action) (files []attachment.File) {
 	for _, p := range a.Parts {
 		for _, m := range p.Edit.Mutations {
-			if m.Op != record.OpAppend || isQuarantined(p) {
+			if m.Op != record.OpAppend || parked.IsQuarantined(p) {
 				continue
 			}
 			found := listedFiles(v, &m)
@@ -43,7 +44,7 @@ func (a ParkedAction) Files(v *Services) (files []attachment.File) {
 }
 
 // listedFiles returns the files of a record that a new reply or note lists.
-func listedFiles(v *Services, m *record.Mutation) []attachment.File {
+func listedFiles(v *Reviewer, m *record.Mutation) []attachment.File {
 	state, _ := v.Store.View(m.Record) // without it, the card has only the files that came with the action
 	if state == nil {
 		return nil
@@ -51,32 +52,32 @@ func listedFiles(v *Services, m *record.Mutation) []attachment.File {
 	return slices.DeleteFunc(attachment.Of(state), func(file attachment.File) bool { return !entryfile.Lists(m.Value, file.ID) })
 }
 
-func parkedFileViews(v *Services, action ParkedAction) (views []ParkedFile) {
-	for _, f := range action.Files(v) {
+func parkedFileViews(v *Reviewer, action parked.Action) (views []ParkedFile) {
+	for _, f := range filesOf(v, action) {
 		views = append(views, ParkedFileView(v, &f))
 	}
 	return views
 }
 
-func ParkedFileView(v *Services, f *attachment.File) ParkedFile {
-	return ParkedFile{Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, State: v.Files.Status(f.Blob).State}
+func ParkedFileView(v *Reviewer, f *attachment.File) ParkedFile {
+	return ParkedFile{Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, State: v.FileStatus(f.Blob).State}
 }
 
 // LoadParkedFile finds a file of an open or settled action that the reader may see. It fails with fault.NotFound.
-func LoadParkedFile(ctx context.Context, v *Services, edit, item string) (*attachment.File, error) {
+func LoadParkedFile(ctx context.Context, v *Reviewer, edit, item string) (*attachment.File, error) {
 	const op = "api.conflictFile"
 	id, err := record.ParseEditID(edit)
 	if err != nil {
 		return nil, err
 	}
-	actions, err := OpenActions(ctx, v)
-	if _, isOpen := ActionsByEdit(actions)[id]; !isOpen && err == nil {
-		actions, _, err = SettledActions(ctx, v)
+	actions, err := v.Parked.Open(ctx)
+	if _, isOpen := parked.ByEdit(actions)[id]; !isOpen && err == nil {
+		actions, _, err = settledActions(ctx, v)
 	}
 	if err != nil {
 		return nil, err
 	}
-	for _, file := range ActionsByEdit(actions)[id].Files(v) {
+	for _, file := range filesOf(v, parked.ByEdit(actions)[id]) {
 		if file.ID.String() == item {
 			return &file, nil
 		}

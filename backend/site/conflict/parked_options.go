@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"context"
@@ -10,23 +10,25 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/site"
+	"holdfast/backend/site/parked"
 )
 
 // ParkedOptions says what the reader can do with a parked action, according to a dry run.
 type ParkedOptions struct {
-	Keep        bool               `json:"keep" doc:"it can be dismissed, which keeps the records as they are"`
-	Apply       bool               `json:"apply" doc:"it can be applied as it is"`
-	Refusal     i18n.Text          `json:"refusal,omitzero" doc:"why it cannot be applied as it is"`
-	Form        []CorrectableField `json:"form,omitempty" doc:"the values that can be corrected when it is applied"`
-	Replies     []WaitingReply     `json:"replies,omitempty" doc:"the replies that applying it would send"`
-	Kind        string             `json:"kind,omitempty" doc:"the kind of the record that the form belongs to"`
-	Recommended string             `json:"recommended,omitempty" enum:"keep,apply,edit" doc:"absent if the choice is open"`
-	Untrusted   bool               `json:"untrusted,omitempty" doc:"it comes from a compromised device, and is applied only on its own"`
+	Keep        bool                  `json:"keep" doc:"it can be dismissed, which keeps the records as they are"`
+	Apply       bool                  `json:"apply" doc:"it can be applied as it is"`
+	Refusal     i18n.Text             `json:"refusal,omitzero" doc:"why it cannot be applied as it is"`
+	Form        []CorrectableField    `json:"form,omitempty" doc:"the values that can be corrected when it is applied"`
+	Replies     []parked.WaitingReply `json:"replies,omitempty" doc:"the replies that applying it would send"`
+	Kind        string                `json:"kind,omitempty" doc:"the kind of the record that the form belongs to"`
+	Recommended string                `json:"recommended,omitempty" enum:"keep,apply,edit" doc:"absent if the choice is open"`
+	Untrusted   bool                  `json:"untrusted,omitempty" doc:"it comes from a compromised device, and is applied only on its own"`
 }
 
 // CorrectableField is an input of the form for applying a parked action. Its default is the action's value.
 type CorrectableField struct {
-	FormField
+	site.FormField
 	Display string `json:"display,omitempty"`
 }
 
@@ -40,17 +42,17 @@ var finalReasons = []string{
 var correctableRefusals = []fault.Code{workflow.FieldMissing, desk.NotAChoice, fault.Invalid}
 
 // dryRunApply returns the reason why an action's first edit and its effects cannot be applied, or nil.
-func dryRunApply(ctx context.Context, v *Services, action ParkedAction, corrections ...record.Pair) error {
+func dryRunApply(ctx context.Context, v *Reviewer, action parked.Action, corrections ...record.Pair) error {
 	const op = "api.apply"
-	if cause := action.cause(); reasonCode(cause) == desk.ReasonTeamReviews {
+	if cause := action.Cause(); parked.ReasonCode(cause) == desk.ReasonTeamReviews {
 		return fault.New(fault.Conflict, op, reasonView(v, cause).Sentence)
 	}
-	drafts, err := v.Desk.RetryDrafts(v.Actor, action.edits(), corrections...)
+	drafts, err := v.Desk.RetryDrafts(v.Actor, action.Edits(), corrections...)
 	if err != nil {
 		return err
 	}
-	cause := action.cause()
-	if slices.Contains(finalReasons, reasonCode(cause)) {
+	cause := action.Cause()
+	if slices.Contains(finalReasons, parked.ReasonCode(cause)) {
 		return fault.New(fault.Conflict, op, reasonView(v, cause).Sentence)
 	}
 	if first, waits := desk.WaitsWith(cause.Outcome.Reason); waits {
@@ -60,28 +62,28 @@ func dryRunApply(ctx context.Context, v *Services, action ParkedAction, correcti
 			))
 		}
 	}
-	return ValidateInput(ctx, v, drafts...)
+	return v.ValidateInput(ctx, drafts...)
 }
 
 // parkedOptions tries each way of settling an action. It recommends neither of two people's decisions, and dismissing only for what a
 // compromised device has sent.
-func parkedOptions(ctx context.Context, v *Services, action ParkedAction) (*ParkedOptions, error) {
+func parkedOptions(ctx context.Context, v *Reviewer, action parked.Action) (*ParkedOptions, error) {
 	_, keepRefusal := v.Desk.DismissDrafts(v.Actor, action.AllEdits())
 	refusal := dryRunApply(ctx, v, action)
-	options := &ParkedOptions{Keep: keepRefusal == nil, Apply: refusal == nil, Untrusted: isQuarantined(action.cause())}
+	options := &ParkedOptions{Keep: keepRefusal == nil, Apply: refusal == nil, Untrusted: parked.IsQuarantined(action.Cause())}
 	if refusal != nil {
 		options.Refusal = fault.MessageOf(refusal)
 	}
 	state, kind, err := subjectOf(v, action)
 	if kind != nil && (options.Apply || options.Keep && slices.Contains(correctableRefusals, fault.CodeOf(refusal))) {
 		options.Kind, options.Form = kind.Name, correctionForm(v, action, state, kind, refusal)
-		options.Replies = action.waitingReplies(state)
+		options.Replies = action.WaitingReplies(state)
 	}
 	switch {
 	case options.Untrusted:
 		options.Recommended = "keep"
-	case desk.IsConcurrentDecision(action.cause().Outcome.Reason), reasonCode(action.cause()) == desk.ReasonDismissed:
-	case reasonCode(action.cause()) == record.ReasonLifted, reasonCode(action.cause()) == desk.ReasonUnseenEntries:
+	case desk.IsConcurrentDecision(action.Cause().Outcome.Reason), parked.ReasonCode(action.Cause()) == desk.ReasonDismissed:
+	case parked.ReasonCode(action.Cause()) == record.ReasonLifted, parked.ReasonCode(action.Cause()) == desk.ReasonUnseenEntries:
 	case options.Apply:
 		options.Recommended = "apply"
 	case len(options.Form) > 0:
@@ -91,10 +93,10 @@ func parkedOptions(ctx context.Context, v *Services, action ParkedAction) (*Park
 }
 
 // subjectOf returns an action's first record as it is now, or as the action would create it. The kind is nil if it is unknown.
-func subjectOf(v *Services, action ParkedAction) (*record.State, *record.Kind, error) {
-	state, err := v.Store.View(action.subject())
+func subjectOf(v *Reviewer, action parked.Action) (*record.State, *record.Kind, error) {
+	state, err := v.Store.View(action.Subject())
 	if state == nil || state.IsPlaceholder() {
-		state = record.Fold(action.subject(), nil, action.edits()[:1])
+		state = record.Fold(action.Subject(), nil, action.Edits()[:1])
 	}
 	if state == nil || err != nil {
 		return nil, nil, err
@@ -104,9 +106,9 @@ func subjectOf(v *Services, action ParkedAction) (*record.State, *record.Kind, e
 }
 
 // correctionForm returns the fields that an action sets in its record, with their final values, and those that it now lacks.
-func correctionForm(v *Services, action ParkedAction, state *record.State, kind *record.Kind, refusal error) []CorrectableField {
+func correctionForm(v *Reviewer, action parked.Action, state *record.State, kind *record.Kind, refusal error) []CorrectableField {
 	first := action.Parts[0].Edit
-	values := desk.ValuesSetBy(v.Desk.WithShownAmounts(state, action.asOneEdit().Mutations))[state.ID]
+	values := desk.ValuesSetBy(v.Desk.WithShownAmounts(state, action.AsOneEdit().Mutations))[state.ID]
 	valueOf := func(name string) record.Value {
 		if value, isSet := values[name]; value.IsErased() {
 			return nil
@@ -118,26 +120,20 @@ func correctionForm(v *Services, action ParkedAction, state *record.State, kind 
 	required := append(v.Desk.RequiredByTransitions(state, first, valueOf), desk.MissingFieldsOf(refusal)...)
 	lasting := values
 	if !fault.Is(refusal, desk.NotAChoice) { // an invalid value has to be corrected even if the action clears it again
-		lasting = desk.ValuesSetBy(v.Desk.WithoutExpiredReasons(action.asOneEdit().Mutations))[state.ID]
+		lasting = desk.ValuesSetBy(v.Desk.WithoutExpiredReasons(action.AsOneEdit().Mutations))[state.ID]
 	}
-	_, otherEnd := desk.ReversedFields(action.cause().Outcome.Reason)
+	_, otherEnd := desk.ReversedFields(action.Cause().Outcome.Reason)
 	var form []CorrectableField
 	for _, field := range kind.Fields {
 		_, isSet := lasting[field.Name]
 		value := valueOf(field.Name)
 		isRequired := slices.Contains(required, field.Name) || field.Required && field.Shown(valueOf) && (isSet || first.Creates(state.ID))
 		isRequired = isRequired && len(valueOf(trait.SubstituteField(field.Name))) == 0
-		if (isSet || field.Name == otherEnd || isRequired && len(value) == 0) && isCorrectable(v, kind, field) {
-			input := CorrectableField{v.FormField(kind.Name, field, isRequired), v.display(kind.Name, field, value)}
-			input.Default = jsonValue(field.Type, value)
+		if (isSet || field.Name == otherEnd || isRequired && len(value) == 0) && v.IsCorrectable(kind, field) {
+			input := CorrectableField{v.FormField(kind.Name, field, isRequired), v.Display(kind.Name, field, value)}
+			input.Default = site.JSONValue(field.Type, value)
 			form = append(form, input)
 		}
 	}
 	return form
-}
-
-// isCorrectable reports whether a field holds a single value that people enter.
-func isCorrectable(v *Services, kind *record.Kind, field record.Definition) bool {
-	return slices.Contains([]record.Rule{record.RuleRegister, record.RuleUnique, record.RuleText}, field.Rule) &&
-		field.Type != record.TypeEntry && field.Name != record.FieldRestrictedTo && !field.Hidden && !v.IsReadOnly(kind.Name, field)
 }

@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"cmp"
@@ -15,18 +15,18 @@ const namedFilesMax = 5
 
 // namePublishedFiles adds the runbooks and other files that a parked publication changes to its view. It adds nothing for another edit, or
 // on a device that does not have the unpublished version.
-func namePublishedFiles(ctx context.Context, v *Services, edit *record.Edit, view *ParkedEdit) {
+func namePublishedFiles(ctx context.Context, v *Reviewer, edit *record.Edit, view *ParkedEdit) {
 	claim := edit.Mutations[0]
 	if claim.Op != record.OpClaim || claim.Record != desk.RepositoryID {
 		return
 	}
-	diffs, err := v.Config.Diff(ctx, claim.Base.AsText(), claim.Value.AsText())
+	diffs, err := v.Versions.Diff(ctx, claim.Base.AsText(), claim.Value.AsText())
 	if err != nil || len(diffs) == 0 {
 		return
 	}
 	var names []i18n.Text
 	for _, diff := range diffs[:min(len(diffs), namedFilesMax)] {
-		file, _ := v.Config.File(ctx, diff.Path, claim.Value.AsText()) // A removed file is named by its path.
+		file, _ := v.Versions.File(ctx, diff.Path, claim.Value.AsText()) // A removed file is named by its path.
 		names = append(names, i18n.T("api.quotedFile", "“{{.name}}”", "name", cmp.Or(config.NameOf(diff.Path, file.Text), diff.Path)))
 	}
 	if more := len(diffs) - len(names); more > 0 {

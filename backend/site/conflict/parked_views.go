@@ -1,71 +1,71 @@
-package site
+package conflict
 
 import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/site"
+	"holdfast/backend/site/parked"
 )
 
+// ParkedEdit is a business action that could not be applied. It is named by its first edit, and has all that its author typed.
+type ParkedEdit struct {
+	Edit   string      `json:"edit"`
+	Record site.Ref    `json:"record"`
+	Action string      `json:"action"`
+	Reason ReasonView  `json:"reason"`
+	By     *site.Ref   `json:"by"`
+	At     time.Time   `json:"at"`
+	Device string      `json:"device"`
+	Texts  []TypedText `json:"texts"`
+	Kept   bool        `json:"kept" doc:"the typed text was already saved as a note on the record"`
+	Mine   bool        `json:"mine"`
+	// Proposed lets a reviewer see what applying the edit would do.
+	Proposed []ProposedValue `json:"proposed,omitempty" doc:"every field that the edit would change"`
+	// Changed is set for a decision that was parked because the record changed concurrently.
+	Changed []site.DifferenceView `json:"changed,omitempty" doc:"the field changes that its author had not seen"`
+
+	FromPhone bool `json:"fromPhone,omitempty" doc:"it was entered on a phone, and device is the node that received it"`
+
+	Decision *DecisionConflict `json:"decision,omitempty" doc:"set if it met a decision that somebody else made meanwhile"`
+
+	Edits     []string       `json:"edits,omitempty" doc:"all edits of the action, which are applied or dismissed together"`
+	Files     []ParkedFile   `json:"files,omitempty"`
+	Options   *ParkedOptions `json:"options,omitempty" doc:"what the reader can do; absent once it is settled"`
+	Settled   *Settlement    `json:"settled,omitempty"`
+	Escalated bool           `json:"escalated,omitempty" doc:"it has been open for a day, and has passed to the reader"`
+}
+
 // ParkedEdits returns the open parked actions of a record, except quarantined ones.
-func (se *Services) ParkedEdits(ctx context.Context, id record.ID) ([]ParkedEdit, error) {
-	return parkedViews(ctx, se, func(p store.ParkedEdit) bool { return !isQuarantined(p) && slices.Contains(editedRecords(p.Edit), id) })
-}
-
-// ProposedValues returns, by record, the single values in the open parked actions that the reader can see.
-func (se *Services) ProposedValues(ctx context.Context) (map[record.ID][]record.Pair, error) {
-	actions, err := OpenActions(ctx, se)
-	values := map[record.ID][]record.Pair{}
-	for _, action := range actions {
-		for _, part := range action.Parts {
-			if isQuarantined(part) || se.Desk.MayRepeatErased(part.Edit) {
-				continue
-			}
-			for _, m := range part.Edit.Mutations {
-				if m.Op == record.OpSet || m.Op == record.OpText {
-					values[m.Record] = append(values[m.Record], record.Pair{Field: m.Field, Value: m.Value})
-				}
-			}
-		}
-	}
-	return values, err
-}
-
-// parkedViews returns views of the open actions of which keep accepts an edit.
-func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) bool) ([]ParkedEdit, error) {
-	actions, err := OpenActions(ctx, v)
-	views := []ParkedEdit{}
-	for _, action := range actions {
-		if slices.ContainsFunc(action.Parts, keep) {
-			view, err := OpenActionView(ctx, v, action)
-			if err != nil {
-				return nil, err
-			}
-			views = append(views, view)
-		}
+func ParkedEdits(ctx context.Context, v *Reviewer, id record.ID) ([]ParkedEdit, error) {
+	actions, err := v.Parked.OpenOn(ctx, id)
+	views := make([]ParkedEdit, len(actions))
+	for i := 0; i < len(actions) && err == nil; i++ {
+		views[i], err = OpenActionView(ctx, v, actions[i])
 	}
 	return views, err
 }
 
-// OpenActionView adds to ActionView what the reader needs in order to decide.
-func OpenActionView(ctx context.Context, v *Services, action ParkedAction) (ParkedEdit, error) {
-	view, err := ActionView(v, action)
+// OpenActionView adds to actionView what the reader needs in order to decide.
+func OpenActionView(ctx context.Context, v *Reviewer, action parked.Action) (ParkedEdit, error) {
+	view, err := actionView(v, action)
 	if err != nil {
 		return view, err
 	}
 	if view.Options, err = parkedOptions(ctx, v, action); err != nil {
 		return view, err
 	}
-	if slices.ContainsFunc(action.edits(), v.Desk.MayRepeatErased) { // until the leader has erased that copy too
+	if slices.ContainsFunc(action.Edits(), v.Desk.MayRepeatErased) { // until the leader has erased that copy too
 		view.Texts, view.Proposed, view.Options.Form, view.Options.Replies = []TypedText{}, nil, nil, nil
 		return view, nil
 	}
 	if view.Reason.Code == string(desk.SubjectChanged) || view.Reason.Code == string(desk.RoundClosed) {
-		view.Changed, err = v.EditsSinceDecision(ctx, action.subject(), view.Record.Kind, action.cause().Edit)
+		view.Changed, err = v.EditsSinceDecision(ctx, action.Subject(), view.Record.Kind, action.Cause().Edit)
 		return view, err
 	}
 	if err := previewWhereItApplies(v, action, &view); err != nil {
@@ -74,41 +74,41 @@ func OpenActionView(ctx context.Context, v *Services, action ParkedAction) (Park
 	met, err := decisionMetBy(v, action)
 	if met != nil {
 		met.describe(v, &view)
-		namePublishedFiles(ctx, v, action.cause().Edit, &view)
+		namePublishedFiles(ctx, v, action.Cause().Edit, &view)
 	}
 	return view, err
 }
 
 // previewWhereItApplies compares the proposed values with a moved ticket at its new site, and adds the merge or archiving that applying
 // the action would undo, and the reasons that it would clear.
-func previewWhereItApplies(v *Services, action ParkedAction, view *ParkedEdit) error {
-	old, err := v.Store.View(action.subject())
+func previewWhereItApplies(v *Reviewer, action parked.Action, view *ParkedEdit) error {
+	old, err := v.Store.View(action.Subject())
 	if old == nil {
 		return err
 	}
-	state, whole, err := v.Desk.FollowMove(old, action.asOneEdit())
+	state, whole, err := v.Desk.FollowMove(old, action.AsOneEdit())
 	lasting := v.Desk.WithoutExpiredReasons(v.Desk.WithoutDocuments(whole.Mutations))
 	undone, cleared := v.Desk.Reinstatement(state, whole), v.Desk.ReasonsClearedBy(state, lasting)
 	if err == nil && (state != old || len(undone)+len(cleared) > 0) {
 		whole.Mutations = slices.Concat(undone, lasting, cleared)
-		view.Proposed, err = ProposedValues(v, whole, false)
+		view.Proposed, err = proposedValues(v, whole, false)
 	}
 	return err
 }
 
-// ActionView returns the JSON form of a parked action with its reason, values, texts and files.
-func ActionView(v *Services, action ParkedAction) (view ParkedEdit, err error) {
-	first, whole := action.Parts[0].Edit, action.asOneEdit()
+// actionView returns the JSON form of a parked action with its reason, values, texts and files.
+func actionView(v *Reviewer, action parked.Action) (view ParkedEdit, err error) {
+	first, whole := action.Parts[0].Edit, action.AsOneEdit()
 	whole.Mutations = v.Desk.WithoutDocuments(whole.Mutations)
 	typed := first
 	if delivery, delivered := record.DeliveryIn(typed.Mutations); delivered { // a node has only saved it again
 		typed = delivery.AsOriginal(typed)
 	}
 	view = ParkedEdit{
-		Edit: first.ID.String(), Record: *refInEdit(v, whole, action.subject()), Action: first.Action,
+		Edit: first.ID.String(), Record: *refInEdit(v, whole, action.Subject()), Action: first.Action,
 		By: v.Ref(first.Author), At: typed.Time.Time(), Device: v.DeviceName(typed.ID.Device).Name,
 		Texts: typedTexts(v, whole), Mine: first.Author == v.Actor.Person, FromPhone: typed.ID.HoldsClientActions(),
-		Reason: reasonView(v, action.cause()), Files: parkedFileViews(v, action),
+		Reason: reasonView(v, action.Cause()), Files: parkedFileViews(v, action),
 	}
 	if view.Reason.Code == desk.ReasonTeamReviews { // Its only value is the title that stands for the record.
 		view.Texts, view.Proposed, view.Edits = []TypedText{}, nil, []string{view.Edit}
@@ -120,7 +120,7 @@ func ActionView(v *Services, action ParkedAction) (view ParkedEdit, err error) {
 		lacksNote = lacksNote || !isKept && len(typedTexts(v, p.Edit)) > 0
 		view.Kept = (view.Kept || isKept) && !lacksNote
 	}
-	state, err := v.Store.View(action.subject())
+	state, err := v.Store.View(action.Subject())
 	if err != nil {
 		return view, err
 	}
@@ -133,12 +133,12 @@ func ActionView(v *Services, action ParkedAction) (view ParkedEdit, err error) {
 		view.Texts = typedTexts(v, whole)
 		markKeptTexts(state, view.Texts)
 	}
-	view.Proposed, err = ProposedValues(v, whole, false)
+	view.Proposed, err = proposedValues(v, whole, false)
 	return view, err
 }
 
-// refInEdit is like Services.Ref, but a record that does not exist has the title that an edit would give it.
-func refInEdit(v *Services, edit *record.Edit, id record.ID) *Ref {
+// refInEdit is like Records.Ref, but a record that does not exist has the title that an edit would give it.
+func refInEdit(v *Reviewer, edit *record.Edit, id record.ID) *site.Ref {
 	ref := v.Ref(id)
 	if ref != nil && (ref.Kind == "" || ref.Placeholder) {
 		ref.Title = cmp.Or(desk.ValuesSetBy(edit.Mutations)[id][trait.FieldTitle].AsText(), ref.Title)

@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"context"
@@ -9,15 +9,16 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
 )
 
 // PendingEdit is a tentative edit.
 type PendingEdit struct {
 	Edit           string      `json:"edit"`
-	Record         Ref         `json:"record"`
+	Record         site.Ref    `json:"record"`
 	Action         string      `json:"action"`
 	At             time.Time   `json:"at"`
-	By             *Ref        `json:"by"`
+	By             *site.Ref   `json:"by"`
 	Device         string      `json:"device"`
 	Texts          []TypedText `json:"texts" doc:"the text that the user entered"`
 	Status         string      `json:"status,omitempty" doc:"the label of the status to which the edit changes its record"`
@@ -34,7 +35,7 @@ type PendingEdits struct {
 
 // BuildPendingEdits returns up to maxEdits tentative edits of all spaces, oldest first, and their total number. An edit that follows a
 // blocked edit of the same device names it in BlockedBy.
-func BuildPendingEdits(v *Services, maxEdits int) (PendingEdits, error) {
+func BuildPendingEdits(v *Reviewer, maxEdits int) (PendingEdits, error) {
 	list := PendingEdits{Edits: []PendingEdit{}, Total: v.Store.PendingCount()}
 	for _, space := range v.Store.Spaces() {
 		blockers := map[record.Incarnation]string{}
@@ -56,10 +57,10 @@ func BuildPendingEdits(v *Services, maxEdits int) (PendingEdits, error) {
 
 // pendingEditView returns the JSON form of a tentative edit, with its typed texts and the missing records that block it. The caller
 // sets BlockedBy.
-func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
+func pendingEditView(v *Reviewer, edit *record.Edit) (PendingEdit, error) {
 	view := PendingEdit{
 		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author),
-		Device: v.DeviceName(edit.ID.Device).Name, Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit),
+		Device: v.DeviceName(edit.ID.Device).Name, Newer: v.IsFromNewerVersion(edit), Texts: typedTexts(v, edit),
 		MissingRecords: []string{},
 	}
 	if len(edit.Mutations) > 0 {
@@ -77,13 +78,8 @@ func pendingEditView(v *Services, edit *record.Edit) (PendingEdit, error) {
 	return view, err
 }
 
-// isFromNewerVersion reports whether an edit takes effect only after this program or the nodes are updated.
-func (se *Services) isFromNewerVersion(edit *record.Edit) bool {
-	return record.NeedsNewerRelease(edit) || !se.Kinds.Understands(edit)
-}
-
 // missingRecords returns the records that an edit changes but that neither exist nor are created by a tentative edit.
-func missingRecords(v *Services, edit *record.Edit) ([]record.ID, error) {
+func missingRecords(v *Reviewer, edit *record.Edit) ([]record.ID, error) {
 	missing, err := record.MissingRecords(v.Store, edit)
 	return slices.DeleteFunc(missing, func(id record.ID) bool {
 		return slices.ContainsFunc(v.Store.PendingOf(id), func(other *record.Edit) bool { return other.Creates(id) })
@@ -91,7 +87,7 @@ func missingRecords(v *Services, edit *record.Edit) ([]record.ID, error) {
 }
 
 // Discard gives up blocked edits, and dismisses the whole actions of parked ones.
-func (s Settler) Discard(ctx context.Context, op string, ids []record.EditID) error {
+func (s settler) Discard(ctx context.Context, op string, ids []record.EditID) error {
 	edits := make([]*record.Edit, 0, len(ids))
 	for _, id := range ids {
 		if _, isParked := s.Open[id]; isParked {
@@ -107,7 +103,7 @@ func (s Settler) Discard(ctx context.Context, op string, ids []record.EditID) er
 				i18n.T("api.editDiscarded", "This edit is no longer on this device. It may already have been discarded."),
 			)
 		}
-		missing, err := missingRecords(s.Services, edit)
+		missing, err := missingRecords(s.Reviewer, edit)
 		if err != nil {
 			return err
 		}
@@ -127,7 +123,7 @@ func (s Settler) Discard(ctx context.Context, op string, ids []record.EditID) er
 	}
 	for _, id := range ids {
 		if action, isOpen := s.Open[id]; isOpen {
-			if err := s.dismiss(ctx, action); err != nil {
+			if err := s.Dismiss(ctx, action); err != nil {
 				return err
 			}
 		}
@@ -141,16 +137,16 @@ type DiscardEditsInputBody struct {
 
 // DiscardEdits discards edits that cannot be applied because a record is missing, and returns the remaining tentative edits. It
 // discards nothing if any of them is unknown (fault.NotFound) or is neither parked nor blocked (fault.Conflict).
-func DiscardEdits(ctx context.Context, r *ReadContext, in *DiscardEditsInputBody) (PendingEdits, error) {
+func DiscardEdits(ctx context.Context, r *Reviewer, in *DiscardEditsInputBody) (PendingEdits, error) {
 	const op = "api.giveUp"
-	ids, err := ParseEditIDs(in.Edits)
+	ids, err := site.ParseEditIDs(in.Edits)
 	if err != nil {
 		return PendingEdits{}, err
 	}
-	if err := WithSettler(ctx, r.Services, func(s Settler) error { return s.Discard(ctx, op, ids) }); err != nil {
+	if err := withSettler(ctx, r, func(s settler) error { return s.Discard(ctx, op, ids) }); err != nil {
 		return PendingEdits{}, err
 	}
-	return BuildPendingEdits(r.Services, pendingEditsShown)
+	return BuildPendingEdits(r, pendingEditsShown)
 }
 
 // pendingEditsShown is the number of tentative edits in the response to discarding some.
@@ -162,27 +158,27 @@ type RetryInputBody struct {
 
 // RetryEdit applies the whole action of a parked edit to the current records, and returns a reference to the edit's record. An
 // action that is settled already stays as it is.
-func RetryEdit(ctx context.Context, r *ReadContext, in *RetryInputBody) (Ref, error) {
+func RetryEdit(ctx context.Context, r *Reviewer, in *RetryInputBody) (site.Ref, error) {
 	const op = "api.retry"
 	id, err := record.ParseEditID(in.Edit)
 	if err != nil {
-		return Ref{}, err
+		return site.Ref{}, err
 	}
 	edit, err := r.Store.Edit(id)
 	if err != nil {
-		return Ref{}, err
+		return site.Ref{}, err
 	}
 	if edit == nil {
-		return Ref{}, fault.New(
+		return site.Ref{}, fault.New(
 			fault.NotFound, op, i18n.T("api.editResolved", "This edit is no longer on this device. It may already have been resolved."),
 		)
 	}
 	if len(edit.Mutations) == 0 {
-		return Ref{}, fault.New(
+		return site.Ref{}, fault.New(
 			fault.Conflict, op, i18n.T("desk.retryUnreadable", "This edit cannot be read on this device, so it cannot be retried."),
 		)
 	}
-	err = WithSettler(ctx, r.Services, func(s Settler) error {
+	err = withSettler(ctx, r, func(s settler) error {
 		if action, isOpen := s.Open[edit.ID]; isOpen {
 			return s.Apply(ctx, action, nil, nil)
 		}

@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"cmp"
@@ -14,18 +14,20 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/service/approval"
+	"holdfast/backend/site"
+	"holdfast/backend/site/parked"
 )
 
 // ProposedValue is what a parked edit would do to one field.
 type ProposedValue struct {
-	Record   *Ref     `json:"record,omitempty" doc:"omitted for the edit's own record"`
-	Field    string   `json:"field"`
-	Label    string   `json:"label"`
-	Type     string   `json:"type"`
-	Day      bool     `json:"day,omitempty" doc:"the values are dates without a time"`
-	Effect   string   `json:"effect" enum:"replace,add,erase" doc:"add: an entry of a list, or a field of a new record"`
-	Current  []string `json:"current" doc:"display values; a set has one per member"`
-	Proposed []string `json:"proposed"`
+	Record   *site.Ref `json:"record,omitempty" doc:"omitted for the edit's own record"`
+	Field    string    `json:"field"`
+	Label    string    `json:"label"`
+	Type     string    `json:"type"`
+	Day      bool      `json:"day,omitempty" doc:"the values are dates without a time"`
+	Effect   string    `json:"effect" enum:"replace,add,erase" doc:"add: an entry of a list, or a field of a new record"`
+	Current  []string  `json:"current" doc:"display values; a set has one per member"`
+	Proposed []string  `json:"proposed"`
 
 	CurrentCurrency  string `json:"currentCurrency,omitempty" doc:"of an amount"`
 	ProposedCurrency string `json:"proposedCurrency,omitempty" doc:"of an amount"`
@@ -46,12 +48,12 @@ type fieldProposal struct {
 	edit              *record.Edit // names the records that do not exist yet
 }
 
-// ProposedValues lists every visible field that an edit would change in the records as they are now. The values of an applied edit
+// proposedValues lists every visible field that an edit would change in the records as they are now. The values of an applied edit
 // are listed without that comparison, since the records already have them.
-func ProposedValues(v *Services, edit *record.Edit, isApplied bool) ([]ProposedValue, error) {
+func proposedValues(v *Reviewer, edit *record.Edit, isApplied bool) ([]ProposedValue, error) {
 	var proposals []*fieldProposal
 	mutations, currencies := edit.Mutations, map[record.ID]string{}
-	for _, id := range editedRecords(edit) {
+	for _, id := range parked.EditedRecords(edit) {
 		if state, _ := v.Store.View(id); state != nil { // the loop below reports an error
 			if currencies[id] = v.Desk.CurrencyFor(state); !isApplied {
 				mutations = v.Desk.WithShownAmounts(state, mutations)
@@ -202,7 +204,7 @@ func currentValues(state *record.State, definition record.Definition, m *record.
 }
 
 // displayValues returns the display texts of values of a proposal's field, omitting empty ones. A structured entry can yield several.
-func displayValues(v *Services, p *fieldProposal, values []record.Value) []string {
+func displayValues(v *Reviewer, p *fieldProposal, values []record.Value) []string {
 	texts := []string{}
 	for _, value := range values {
 		switch {
@@ -211,23 +213,23 @@ func displayValues(v *Services, p *fieldProposal, values []record.Value) []strin
 		case p.definition.Type == record.TypeRef && v.Ref(value.AsRef()) != nil:
 			texts = append(texts, p.titleOf(v, value.AsRef()))
 		case p.definition.Type != record.TypeRef:
-			texts = append(texts, v.displayUnescaped(p.kind, p.definition, value))
+			texts = append(texts, v.DisplayUnescaped(p.kind, p.definition, value))
 		}
 	}
 	return slices.DeleteFunc(texts, func(word string) bool { return word == "" })
 }
 
 // titleOf returns a record's title, or else its number. It returns "" for the zero id.
-func (p *fieldProposal) titleOf(v *Services, id record.ID) string {
+func (p *fieldProposal) titleOf(v *Reviewer, id record.ID) string {
 	if ref := refInEdit(v, p.edit, id); ref != nil {
-		return cmp.Or(ref.Title, ref.Number, v.locale.Text(i18n.T("api.unknownRecord", "Unknown record")))
+		return cmp.Or(ref.Title, ref.Number, v.Locale.Text(i18n.T("api.unknownRecord", "Unknown record")))
 	}
 	return ""
 }
 
 // entryDetails returns the lines that describe an entry of a list: an approval round's approvers, a vote with its reason, a file's name
 // or a note's text. Itemised entries and those without a text are listed as "name: value".
-func entryDetails(v *Services, p *fieldProposal, value record.Value) (texts []string) {
+func entryDetails(v *Reviewer, p *fieldProposal, value record.Value) (texts []string) {
 	text := value.AsNamed()[trait.ItemText].AsText()
 	if trait.HoldsMarkdown(&p.definition) {
 		text = markdown.Unescape(text)
@@ -243,11 +245,11 @@ func entryDetails(v *Services, p *fieldProposal, value record.Value) (texts []st
 	case trait.FieldVotes:
 		return []string{strconv.FormatBool(approval.DecodeVote(value, record.ID{}, 0).Yes), text}
 	}
-	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" &&
-		!v.Extensions.fieldHas(p.definition.Name, Itemised) {
+	if summary := cmp.Or(v.Display(p.kind, p.definition, value), text); summary != "" &&
+		!v.FieldHas(p.definition.Name, site.Itemised) {
 		return []string{summary}
 	}
-	parts := jsonEntry(value)
+	parts := site.JSONEntry(value)
 	for _, name := range slices.Sorted(maps.Keys(parts)) {
 		texts = append(texts, name+": "+cmp.Or(p.titleOf(v, value.AsNamed()[name].AsRef()), fmt.Sprint(parts[name])))
 	}

@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 func TestAProposalNamesFilesAndShowsWhatAnEmptyValueMeans(t *testing.T) {
@@ -22,7 +23,7 @@ func TestAProposalNamesFilesAndShowsWhatAnEmptyValueMeans(t *testing.T) {
 		"replace[true] [false]": {Op: record.OpRestore},
 	} {
 		inactive.Archived = m.Op == record.OpRestore
-		v, p := &Services{}, addProposal(nil, kind, inactive, &m)[0]
+		v, p := &Reviewer{Records: &site.Services{}}, addProposal(nil, kind, inactive, &m)[0]
 		if got := fmt.Sprint(p.effect, displayValues(v, p, p.current), displayValues(v, p, p.proposed)); got != want {
 			t.Errorf("%s %s is listed as %s, want %s", m.Op, m.Field, got, want)
 		}

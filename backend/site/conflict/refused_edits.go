@@ -1,4 +1,4 @@
-package site
+package conflict
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/site/parked"
 )
 
 // EditMark separates the edits that this device has made so far from later ones.
@@ -20,9 +21,9 @@ type RefusedEdit struct {
 	Reason  ReasonView `json:"reason"`
 }
 
-// RefusedAfter returns the current user's edits on this device that the leader refused (parked) and that are newer than the edit ids in
+// refusedAfter returns the current user's edits on this device that the leader refused (parked) and that are newer than the edit ids in
 // mark, which a script fetched before it began writing.
-func RefusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEdit, error) {
+func refusedAfter(ctx context.Context, v *Reviewer, mark *EditMark) ([]RefusedEdit, error) {
 	earlier := map[record.Incarnation]uint64{}
 	for _, text := range mark.After {
 		id, err := record.ParseEditID(text)
@@ -32,13 +33,13 @@ func RefusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEd
 		earlier[id.Incarnation] = id.Sequence
 	}
 	var refused []RefusedEdit
-	parked, err := AllParked(ctx, v.Store)
-	for _, p := range parked {
+	edits, err := parked.All(ctx, v.Store)
+	for _, p := range edits {
 		if id := p.Edit.ID; id.Device != v.Device || p.Edit.Author != v.Actor.Person || id.Sequence <= earlier[id.Incarnation] {
 			continue
 		}
 		edit := RefusedEdit{Edit: p.Edit.ID.String(), Reason: reasonView(v, p)}
-		for _, id := range editedRecords(p.Edit) {
+		for _, id := range parked.EditedRecords(p.Edit) {
 			edit.Records = append(edit.Records, id.String())
 		}
 		refused = append(refused, edit)
@@ -48,7 +49,7 @@ func RefusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEd
 
 // GetEditMark returns the id of the newest tentative or parked edit of each incarnation of this device. A script passes the mark
 // to WaitForCommit to learn which of its later edits were refused.
-func GetEditMark(ctx context.Context, r *ReadContext) (EditMark, error) {
+func GetEditMark(ctx context.Context, r *Reviewer) (EditMark, error) {
 	newest := map[record.Incarnation]record.EditID{}
 	track := func(id record.EditID) {
 		if id.Device == r.Device && id.Sequence > newest[id.Incarnation].Sequence {
@@ -61,8 +62,8 @@ func GetEditMark(ctx context.Context, r *ReadContext) (EditMark, error) {
 			track(edit.ID)
 		}
 	}
-	parked, err := AllParked(ctx, r.Store)
-	for _, p := range parked {
+	edits, err := parked.All(ctx, r.Store)
+	for _, p := range edits {
 		track(p.Edit.ID)
 	}
 	mark := EditMark{After: []string{}}

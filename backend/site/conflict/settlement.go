@@ -1,15 +1,16 @@
-package site
+package conflict
 
 import (
 	"cmp"
 	"context"
 	"slices"
-	"sync"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
+	"holdfast/backend/site/parked"
 )
 
 // The ways of settling a sync conflict.
@@ -31,38 +32,26 @@ type SettlementRequest struct {
 	Replies map[string]string `json:"replies,omitempty" doc:"for applying: new texts of waiting replies by item; an empty one is not sent"`
 }
 
-// settlementLock makes the second of two simultaneous requests see what the first has settled.
-type settlementLock struct{ sync.Mutex }
-
-// Settler settles the conflicts of one request.
-type Settler struct {
-	*Services
-	Open map[record.EditID]ParkedAction
+// settler settles the conflicts of one request.
+type settler struct {
+	*Reviewer
+	*parked.Session
 }
 
-// WithSettler calls settle while no other request settles conflicts on this device.
-func WithSettler(ctx context.Context, v *Services, settle func(Settler) error) error {
-	lock := SiteCache[settlementLock](v)
-	lock.Lock()
-	defer lock.Unlock()
-	actions, err := reviewableActions(ctx, v)
-	if err != nil {
-		return err
-	}
-	return settle(Settler{v, ActionsByEdit(actions)})
+// withSettler calls settle while no other request settles conflicts on this device.
+func withSettler(ctx context.Context, v *Reviewer, settle func(settler) error) error {
+	return v.Parked.Settle(ctx, func(session *parked.Session) error { return settle(settler{v, session}) })
 }
-
-const OpSettle = "api.settleConflicts"
 
 func errNoOwnVersion() error {
-	return fault.New(fault.Conflict, OpSettle, i18n.T("api.noOwnVersion", "None of the versions is yours. Choose one of them."))
+	return fault.New(fault.Conflict, parked.OpSettle, i18n.T("api.noOwnVersion", "None of the versions is yours. Choose one of them."))
 }
 
 // Settle carries out one request, and reports whether its conflict was open.
-func (s Settler) Settle(ctx context.Context, item *SettlementRequest, isAlone bool) (bool, error) {
+func (s settler) Settle(ctx context.Context, item *SettlementRequest, isAlone bool) (bool, error) {
 	if (item.Edit == "") == (item.Field == "") ||
 		len(item.Values)+len(item.Replies) > 0 && (item.Edit == "" || item.Choice != choiceApply) {
-		return false, fault.New(fault.Invalid, OpSettle, i18n.T(
+		return false, fault.New(fault.Invalid, parked.OpSettle, i18n.T(
 			"api.invalidSettlement", "Name either an edit, or a record and a field. Send values only to apply an edit.",
 		))
 	}
@@ -75,32 +64,24 @@ func (s Settler) Settle(ctx context.Context, item *SettlementRequest, isAlone bo
 	case err != nil || !isOpen:
 		return false, err
 	case item.Choice == choiceKeep:
-		return true, s.dismiss(ctx, action)
-	case isQuarantined(action.cause()) && !isAlone:
-		return true, fault.New(fault.Conflict, OpSettle, i18n.T(
+		return true, s.Dismiss(ctx, action)
+	case parked.IsQuarantined(action.Cause()) && !isAlone:
+		return true, fault.New(fault.Conflict, parked.OpSettle, i18n.T(
 			"api.applyUntrustedAlone", "This edit comes from a compromised device. Review it and apply it on its own.",
 		))
 	case item.Choice == choiceApply || action.Parts[0].Edit.Author == s.Actor.Person:
 		return true, s.Apply(ctx, action, item.Values, item.Replies)
 	}
-	if met, err := decisionMetBy(s.Services, action); met == nil || met.Author != s.Actor.Person {
+	if met, err := decisionMetBy(s.Reviewer, action); met == nil || met.Author != s.Actor.Person {
 		return true, cmp.Or(err, errNoOwnVersion())
 	}
-	return true, s.dismiss(ctx, action)
+	return true, s.Dismiss(ctx, action)
 }
 
-func (s Settler) dismiss(ctx context.Context, action ParkedAction) error {
-	drafts, err := s.Desk.DismissDrafts(s.Actor, action.AllEdits())
-	if err != nil {
-		return err
-	}
-	return s.save(ctx, action, drafts)
-}
-
-func (s Settler) Apply(ctx context.Context, action ParkedAction, values map[string]any, replies map[string]string) error {
-	state, kind, err := subjectOf(s.Services, action)
+func (s settler) Apply(ctx context.Context, action parked.Action, values map[string]any, replies map[string]string) error {
+	state, kind, err := subjectOf(s.Reviewer, action)
 	if err == nil {
-		action, err = action.withReplies(state, replies)
+		action, err = action.WithReplies(state, replies)
 	}
 	if err != nil {
 		return err
@@ -110,70 +91,35 @@ func (s Settler) Apply(ctx context.Context, action ParkedAction, values map[stri
 		return err
 	}
 	for _, pair := range corrections {
-		if field, _ := kind.Field(pair.Field); !isCorrectable(s.Services, kind, field) {
-			return fault.New(fault.Invalid, OpSettle, i18n.T(
+		if field, _ := kind.Field(pair.Field); !s.IsCorrectable(kind, field) {
+			return fault.New(fault.Invalid, parked.OpSettle, i18n.T(
 				"api.notCorrectable", "“{{.field}}” cannot be changed here. Apply the edit without it.", "field", i18n.Term(field.Label),
 			))
 		}
-		if err := checkSiteZone(kind.Name, pair.Field, pair.Value); err != nil {
+		if err := site.CheckSiteZone(kind.Name, pair.Field, pair.Value); err != nil {
 			return err
 		}
 	}
-	if err := dryRunApply(ctx, s.Services, action, corrections...); err != nil {
+	if err := dryRunApply(ctx, s.Reviewer, action, corrections...); err != nil {
 		return err
 	}
-	dismissals, err := s.Desk.DismissDrafts(s.Actor, action.superseded)
+	dismissals, err := s.Desk.DismissDrafts(s.Actor, action.Superseded)
 	if err != nil {
 		return err
 	}
-	if _, err := s.Desk.Retry(ctx, s.Actor, action.editsWith(corrections), corrections...); err != nil {
+	if _, err := s.Desk.Retry(ctx, s.Actor, action.EditsWith(corrections), corrections...); err != nil {
 		return err
 	}
-	return s.save(ctx, action, dismissals)
-}
-
-// editsWith returns the action's edits with corrected values, so that none of the later ones undoes a correction.
-func (a ParkedAction) editsWith(corrections []record.Pair) []*record.Edit {
-	correct := func(field string, value *record.Value) {
-		if at := slices.IndexFunc(corrections, func(c record.Pair) bool { return c.Field == field }); at >= 0 {
-			*value = corrections[at].Value
-		}
-	}
-	edits := a.edits()
-	for i := 1; i < len(edits); i++ {
-		edits[i] = new(*edits[i])
-		edits[i].Mutations = slices.Clone(edits[i].Mutations)
-		for k := range edits[i].Mutations {
-			if m := &edits[i].Mutations[k]; m.Record == a.subject() {
-				correct(m.Field, &m.Value)
-				m.With = slices.Clone(m.With)
-				for j := range m.With {
-					correct(m.With[j].Field, &m.With[j].Value)
-				}
-			}
-		}
-	}
-	return edits
-}
-
-// save saves the drafts that settle an action, which is then no longer open.
-func (s Settler) save(ctx context.Context, action ParkedAction, drafts []record.Draft) error {
-	if _, err := s.Desk.Store().Append(ctx, drafts...); err != nil {
-		return err
-	}
-	for _, edit := range action.AllEdits() {
-		delete(s.Open, edit.ID)
-	}
-	return nil
+	return s.Save(ctx, action, dismissals)
 }
 
 // settleField gives a conflicting field the chosen version, and reports whether it had a conflict.
-func (s Settler) settleField(ctx context.Context, item *SettlementRequest) (bool, error) {
-	id, err := ParseID(item.Record)
+func (s settler) settleField(ctx context.Context, item *SettlementRequest) (bool, error) {
+	id, err := site.ParseID(item.Record)
 	if err != nil {
 		return false, err
 	}
-	conflicts, err := conflictsOf(s.Services, id)
+	conflicts, err := conflictsOf(s.Reviewer, id)
 	at := slices.IndexFunc(conflicts, func(c conflictedField) bool { return c.definition.Name == item.Field })
 	if at < 0 {
 		return false, err
@@ -182,7 +128,7 @@ func (s Settler) settleField(ctx context.Context, item *SettlementRequest) (bool
 	if err != nil {
 		return true, err
 	}
-	drafts, err := conflicts[at].settlementDrafts(s.Services, value)
+	drafts, err := conflicts[at].settlementDrafts(s.Reviewer, value)
 	if err == nil {
 		_, err = s.Desk.Store().Append(ctx, drafts...)
 	}
@@ -190,9 +136,9 @@ func (s Settler) settleField(ctx context.Context, item *SettlementRequest) (bool
 }
 
 // chosenVersion returns the value of a conflicting field that a request means. It fails if that is not certain.
-func (s Settler) chosenVersion(field record.Field, item *SettlementRequest) (record.Value, error) {
-	if slices.ContainsFunc(formatEditIDs(field.Seen()), func(id string) bool { return !slices.Contains(item.Seen, id) }) {
-		return nil, fault.New(fault.Conflict, OpSettle, i18n.T(
+func (s settler) chosenVersion(field record.Field, item *SettlementRequest) (record.Value, error) {
+	if slices.ContainsFunc(site.FormatEditIDs(field.Seen()), func(id string) bool { return !slices.Contains(item.Seen, id) }) {
+		return nil, fault.New(fault.Conflict, parked.OpSettle, i18n.T(
 			"api.versionNotSeen", "Another version has arrived. Review it and choose again.",
 		))
 	}
@@ -201,7 +147,7 @@ func (s Settler) chosenVersion(field record.Field, item *SettlementRequest) (rec
 		return field.Values[0].Value, nil
 	case choiceMine:
 		for _, version := range field.Values {
-			if s.resolveOrigin(version).Author == s.Actor.Person {
+			if s.ResolveOrigin(version).Author == s.Actor.Person {
 				return version.Value, nil
 			}
 		}
@@ -209,7 +155,7 @@ func (s Settler) chosenVersion(field record.Field, item *SettlementRequest) (rec
 	}
 	others := field.Conflicts()
 	if slices.ContainsFunc(others, func(other record.Held) bool { return !other.Value.Equal(others[0].Value) }) {
-		return nil, fault.New(fault.Conflict, OpSettle, i18n.T(
+		return nil, fault.New(fault.Conflict, parked.OpSettle, i18n.T(
 			"api.severalVersions", "There are several other versions. Choose one of them.",
 		))
 	}
@@ -217,60 +163,20 @@ func (s Settler) chosenVersion(field record.Field, item *SettlementRequest) (rec
 }
 
 // settlementDrafts returns the drafts that replace all versions of a field with one value.
-func (c conflictedField) settlementDrafts(v *Services, value record.Value) ([]record.Draft, error) {
-	stored, err := v.Desk.Find(OpSettle, c.state.ID)
+func (c conflictedField) settlementDrafts(v *Reviewer, value record.Value) ([]record.Draft, error) {
+	stored, err := v.Desk.Find(parked.OpSettle, c.state.ID)
 	if err != nil {
 		return nil, err
 	}
-	v, complete := settlingRemoved(v, stored)
-	m := overwrite(c.state, &c.definition, value)
+	d, complete := v.SettlingRemoved(stored)
+	m := site.Overwrite(c.state, &c.definition, value)
 	switch {
 	case m.Field == record.FieldArchived && value.AsFlag():
 		m = record.Mutation{Op: record.OpArchive}
 	case m.Field == record.FieldArchived:
 		m = record.Mutation{Op: record.OpRestore}
 	}
-	return v.Desk.EditDrafts(v.Actor, desk.Intent{Record: c.state.ID, Action: "settle", Mutations: complete([]record.Mutation{m})})
-}
-
-// overwrite returns the mutation that replaces all versions of a single value or a text.
-func overwrite(state *record.State, field *record.Definition, value record.Value) record.Mutation {
-	m := state.SetMutation(field.Name, value)
-	if field.Rule == record.RuleText {
-		m.Op, m.Base = record.OpText, state.Shown(field.Name)
-	}
-	return m
-}
-
-// editAndDismiss saves an intent that settles parked edits, and dismisses the other edits of their actions with it.
-func editAndDismiss(ctx context.Context, v *Services, intent desk.Intent) (*record.State, error) {
-	named := &record.Edit{Payload: record.Payload{Mutations: intent.Mutations}}
-	err := WithSettler(ctx, v, func(s Settler) error {
-		drafts, err := v.Desk.EditDrafts(v.Actor, intent)
-		if err != nil {
-			return err
-		}
-		var rest []*record.Edit
-		for id, action := range s.Open {
-			for _, edit := range action.AllEdits() {
-				if named.ResolvesParked(id) && !named.ResolvesParked(edit.ID) && !slices.Contains(rest, edit) {
-					rest = append(rest, edit)
-				}
-			}
-		}
-		dismissals, err := v.Desk.DismissDrafts(v.Actor, rest)
-		if len(dismissals) > 0 {
-			dismissals[0].IsEffect = true
-		}
-		if err == nil {
-			_, err = v.Desk.Store().Append(ctx, append(drafts, dismissals...)...)
-		}
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	return v.Desk.Find(OpSettle, intent.Record)
+	return d.EditDrafts(v.Actor, desk.Intent{Record: c.state.ID, Action: "settle", Mutations: complete([]record.Mutation{m})})
 }
 
 // SettlementResult says what became of one SettlementRequest.
@@ -288,10 +194,10 @@ type SettleConflictsInputBody struct {
 	Items []SettlementRequest `json:"items" minItems:"1" maxItems:"2000"`
 }
 
-// SettleConflicts settles the items one after another, so that each is checked against the result of those before it.
-func SettleConflicts(ctx context.Context, r *ReadContext, in *SettleConflictsInputBody) (SettlementResults, error) {
+// Settle settles the items one after another, so that each is checked against the result of those before it.
+func Settle(ctx context.Context, r *Reviewer, in *SettleConflictsInputBody) (SettlementResults, error) {
 	var all SettlementResults
-	err := WithSettler(ctx, r.Services, func(s Settler) error {
+	err := withSettler(ctx, r, func(s settler) error {
 		for _, item := range in.Items {
 			result := SettlementResult{Result: "settled"}
 			if wasOpen, err := s.Settle(ctx, &item, len(in.Items) == 1); err != nil {

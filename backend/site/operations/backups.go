@@ -1,16 +1,17 @@
-package site
+package operations
 
 import (
 	"context"
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 // ScheduledBackups controls this device's scheduled backups. Every method but Checks needs the permission to manage the cluster.
 type ScheduledBackups interface {
 	// Checks returns a failed check while the last run has left a problem.
-	Checks() []Check
+	Checks() []site.Check
 	Status(ctx context.Context) (BackupStatus, error)
 	// Configure tests a new target, and saves the schedule only if the target works.
 	Configure(ctx context.Context, request BackupScheduleRequest) (BackupStatus, error)
@@ -74,4 +75,16 @@ type StoredBackup struct {
 // StoredBackups lists the scheduled backups of all devices in a target, newest first.
 type StoredBackups struct {
 	Backups []StoredBackup `json:"backups"`
+}
+
+// Backup describes a backup file that was verified by restoring it.
+type Backup struct {
+	File    string    `json:"file"`
+	At      time.Time `json:"at"`
+	Bytes   int64     `json:"bytes"`
+	Files   int       `json:"files" doc:"the number of attachments in the backup"`
+	Waiting int       `json:"waiting" doc:"the number of tentative edits in the backup"`
+	Spaces  int       `json:"spaces"`
+
+	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
 }

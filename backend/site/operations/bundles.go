@@ -1,9 +1,11 @@
-package site
+package operations
 
 import (
 	"context"
 	"io"
 	"time"
+
+	"holdfast/backend/site"
 )
 
 // Bundles writes and reads offline bundles: files that carry edits between devices without a network connection. A bundle is signed by
@@ -51,7 +53,7 @@ type BundleJob struct {
 	ID      string             `json:"id"`
 	State   string             `json:"state" enum:"running,done,failed,cancelled"`
 	Done    int64              `json:"done" doc:"bytes written, or parts read"`
-	Problem *Failure           `json:"problem,omitempty"`
+	Problem *site.Failure      `json:"problem,omitempty"`
 	Written *BundleWriteResult `json:"written,omitempty"`
 	Read    *BundleReadResult  `json:"read,omitempty"`
 }
@@ -86,12 +88,12 @@ type BundleReadResult struct {
 
 // BundleFileResult is the result of reading one file.
 type BundleFileResult struct {
-	Name    string     `json:"name"`
-	State   string     `json:"state" enum:"taken,known,refused"`
-	Bundle  string     `json:"bundle,omitempty"`
-	Number  int        `json:"number,omitempty"`
-	Parts   int        `json:"parts,omitempty"`
-	Trouble *SyncError `json:"trouble,omitempty"`
+	Name    string          `json:"name"`
+	State   string          `json:"state" enum:"taken,known,refused"`
+	Bundle  string          `json:"bundle,omitempty"`
+	Number  int             `json:"number,omitempty"`
+	Parts   int             `json:"parts,omitempty"`
+	Trouble *site.SyncError `json:"trouble,omitempty"`
 }
 
 // BundleInfo describes a bundle, based on the parts that this device has seen.
@@ -99,8 +101,8 @@ type BundleInfo struct {
 	Bundle  string              `json:"bundle"`
 	Made    time.Time           `json:"made"`
 	Cluster string              `json:"cluster"`
-	Device  NamedID             `json:"device"`
-	Person  *Ref                `json:"person,omitempty"`
+	Device  site.NamedID        `json:"device"`
+	Person  *site.Ref           `json:"person,omitempty"`
 	Site    string              `json:"site,omitempty"`
 	Trust   string              `json:"trust,omitempty" enum:"trusted,expired,revoked"`
 	Parts   int                 `json:"parts"`
@@ -112,21 +114,21 @@ type BundleInfo struct {
 	Closed  int                 `json:"closed" doc:"sections that are encrypted for other devices"`
 	Taken   []BundleSpaceResult `json:"taken"`
 	// NewFiles counts the attachments that this device did not have before.
-	NewFiles int        `json:"newFiles"`
-	Changed  bool       `json:"changed" doc:"the bundle contained something new"`
-	Trouble  *SyncError `json:"trouble,omitempty"`
+	NewFiles int             `json:"newFiles"`
+	Changed  bool            `json:"changed" doc:"the bundle contained something new"`
+	Trouble  *site.SyncError `json:"trouble,omitempty"`
 }
 
 // BundleSpaceResult is the result of importing one space from a bundle.
 type BundleSpaceResult struct {
-	Space            string      `json:"space"`
-	New              int         `json:"new" doc:"tentative edits that were new to this device"`
-	Known            int         `json:"known"`
-	Parked           int         `json:"aside" doc:"edits that were parked for review"`
-	Skipped          int         `json:"left" doc:"tentative edits that could not be imported"`
-	CommittedNew     int         `json:"agreedNew"`
-	CommittedKnown   int         `json:"agreedKnown"`
-	CommittedSkipped int         `json:"agreedLeft"`
-	Snapshot         bool        `json:"whole"`
-	Why              []SyncError `json:"why" doc:"why something was not imported"`
+	Space            string           `json:"space"`
+	New              int              `json:"new" doc:"tentative edits that were new to this device"`
+	Known            int              `json:"known"`
+	Parked           int              `json:"aside" doc:"edits that were parked for review"`
+	Skipped          int              `json:"left" doc:"tentative edits that could not be imported"`
+	CommittedNew     int              `json:"agreedNew"`
+	CommittedKnown   int              `json:"agreedKnown"`
+	CommittedSkipped int              `json:"agreedLeft"`
+	Snapshot         bool             `json:"whole"`
+	Why              []site.SyncError `json:"why" doc:"why something was not imported"`
 }

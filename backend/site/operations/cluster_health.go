@@ -1,27 +1,25 @@
-package site
+package operations
 
 import (
 	"context"
 	"slices"
-	"strings"
-	"sync/atomic"
 	"time"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
 )
 
 // ClusterHealth reports whether the cluster can be recovered, and which problems of this device or the cluster need attention.
 type ClusterHealth struct {
-	Recoveries  []Recovery `json:"recoveries" doc:"past recoveries of the cluster, oldest first"`
-	RecoveryKey *time.Time `json:"recoveryKey" doc:"when the recovery key was created; null if there is none"`
-	MakesKeys   bool       `json:"makesKeys" doc:"the recovery key can be created on this device"`
-	MayManage   bool       `json:"mayManage" doc:"the user may create backups and keys, and change the cluster's membership"`
-	Backup      *Backup    `json:"backup,omitempty" doc:"the newest verified backup of this device"`
-	BackupFile  string     `json:"backupFile" doc:"a suggested path for the next backup"`
-	Node        bool       `json:"node" doc:"this device is a node of the Raft cluster, so its backup covers the cluster"`
-	Checks      []Check    `json:"checks" nullable:"true"`
+	Recoveries  []Recovery   `json:"recoveries" doc:"past recoveries of the cluster, oldest first"`
+	RecoveryKey *time.Time   `json:"recoveryKey" doc:"when the recovery key was created; null if there is none"`
+	MakesKeys   bool         `json:"makesKeys" doc:"the recovery key can be created on this device"`
+	MayManage   bool         `json:"mayManage" doc:"the user may create backups and keys, and change the cluster's membership"`
+	Backup      *Backup      `json:"backup,omitempty" doc:"the newest verified backup of this device"`
+	BackupFile  string       `json:"backupFile" doc:"a suggested path for the next backup"`
+	Node        bool         `json:"node" doc:"this device is a node of the Raft cluster, so its backup covers the cluster"`
+	Checks      []site.Check `json:"checks" nullable:"true"`
 }
 
 // Recovery is one disaster recovery of the cluster.
@@ -29,23 +27,6 @@ type Recovery struct {
 	Generation string    `json:"generation"`
 	At         time.Time `json:"at"`
 	Device     string    `json:"device" doc:"the name of the device from which the cluster was recovered"`
-}
-
-// importedSiteHint returns the error message for a list filter that names a site whose records were imported into this one. It advises
-// searching for that site's code, which the records' former numbers still contain.
-func importedSiteHint(site string) i18n.Text {
-	return i18n.T(
-		"api.importedSite",
-		"No records belong to the site {{.site}}. Records imported from there now belong to this site and can be found by their former numbers: search for {{.site}}.",
-		"site", site,
-	)
-}
-
-// hasFormerNumber reports whether any record has a former number that contains part.
-func hasFormerNumber(v *Services, part string) bool {
-	return slices.ContainsFunc(v.Tables.Renumbered(), func(item query.Renumbered) bool {
-		return slices.ContainsFunc(item.Former, func(number string) bool { return strings.Contains(number, part) })
-	})
 }
 
 // The names of the checks other than the doctor's. Scripts depend on them, so names are never changed or removed.
@@ -67,7 +48,7 @@ const maxBackupAgeDays = 7
 
 // BuildClusterHealth returns the cluster's recovery status with the recovery, membership, device and version checks. A revoked device
 // gets no recovery or membership checks.
-func BuildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error) {
+func BuildClusterHealth(ctx context.Context, v *Monitor) (ClusterHealth, error) {
 	cluster, err := v.Sync.ClusterHealth(ctx)
 	if err != nil {
 		return cluster, err
@@ -78,8 +59,8 @@ func BuildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error)
 	}
 	health := v.Store.Health()
 	if status := v.Sync.Status(); !status.Revoked { // a revoked device must neither be backed up nor recover the cluster
-		recovery := cluster.recoveryChecks(v.Now(), SiteCache[ReportedBackup](v).Load())
-		cluster.Checks = slices.Concat(cluster.Checks, recovery, members.checks(v.Device.String()))
+		recovery := cluster.recoveryChecks(v.Now(), v.ReportedBackup())
+		cluster.Checks = slices.Concat(cluster.Checks, recovery, memberChecks(&members, v.Device.String()))
 		cluster.Checks = append(cluster.Checks, nodeContactChecks(&status, cluster.Checks)...)
 		cluster.Checks = append(cluster.Checks, v.Backups.Checks()...)
 	}
@@ -89,25 +70,27 @@ func BuildClusterHealth(ctx context.Context, v *Services) (ClusterHealth, error)
 
 // nodeContactChecks returns one failed health check while this device has no working leader. It returns none if a check in others already
 // reports that, in a drill, if the device's user is inactive, or if a recovery of the cluster left the device behind.
-func nodeContactChecks(status *SyncStatus, others []Check) []Check {
-	isReported := slices.ContainsFunc(others, func(check Check) bool { return check.Name == checkLeader || check.Name == checkOutside })
-	if status.Outage == nil || status.Outage.Cause == OutageDrill || isReported || status.Inactive || status.LeftBehind {
+func nodeContactChecks(status *site.SyncStatus, others []site.Check) []site.Check {
+	isReported := slices.ContainsFunc(others, func(check site.Check) bool {
+		return check.Name == checkLeader || check.Name == checkOutside
+	})
+	if status.Outage == nil || status.Outage.Cause == site.OutageDrill || isReported || status.Inactive || status.LeftBehind {
 		return nil
 	}
 	consequence := i18n.T(
 		"api.checkNodeContact",
 		"Your work is saved on this device and becomes final once a sync node is reachable. Ticket emails and webhooks wait until then.",
 	)
-	return []Check{{Name: checkNodeContact, Count: status.Waiting, Sentence: i18n.Join(" ", status.Outage.Sentence, consequence)}}
+	return []site.Check{{Name: checkNodeContact, Count: status.Waiting, Sentence: i18n.Join(" ", status.Outage.Sentence, consequence)}}
 }
 
 // newerVersionChecks returns a failed check if tentative edits need a newer version of Holdfast. Such edits stay in the queue, so it is
 // enough to examine the oldest.
-func newerVersionChecks(v *Services) []Check {
+func newerVersionChecks(v *Monitor) []site.Check {
 	n := 0
 	for _, space := range v.Store.Spaces() {
 		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, newerVersionScanLimit) {
-			if v.isFromNewerVersion(edit) {
+			if v.IsFromNewerVersion(edit) {
 				n++
 			}
 		}
@@ -115,7 +98,7 @@ func newerVersionChecks(v *Services) []Check {
 	if n == 0 {
 		return nil
 	}
-	return []Check{
+	return []site.Check{
 		{
 			Name:  checkNewer,
 			Count: n,
@@ -130,16 +113,13 @@ func newerVersionChecks(v *Services) []Check {
 // newerVersionScanLimit is the number of tentative edits examined per space, oldest first.
 const newerVersionScanLimit = 200
 
-// ReportedBackup is the SiteCache entry in which the health monitor keeps the time of the newest backup that any node has reported.
-type ReportedBackup struct{ atomic.Pointer[time.Time] }
-
 // recoveryChecks returns two health checks, passed or failed: that there is a recovery key, and that the newest backup is less than a week
 // old. reported is the time of any node's newest backup, or nil. It returns nil on a device that is not a node.
-func (c *ClusterHealth) recoveryChecks(now time.Time, reported *time.Time) []Check {
+func (c *ClusterHealth) recoveryChecks(now time.Time, reported *time.Time) []site.Check {
 	if !c.Node {
 		return nil
 	}
-	checks := []Check{{
+	checks := []site.Check{{
 		Name: checkRecoveryKey, OK: c.RecoveryKey != nil, Sentence: i18n.T("api.checkRecoveryKey", "There is a recovery key."),
 	}}
 	if c.RecoveryKey == nil {
@@ -153,12 +133,12 @@ func (c *ClusterHealth) recoveryChecks(now time.Time, reported *time.Time) []Che
 		newest = &c.Backup.At
 	}
 	if newest == nil || newest.IsZero() {
-		return append(checks, Check{
+		return append(checks, site.Check{
 			Name:     checkBackup,
 			Sentence: i18n.T("api.checkNoBackup", "This device has never been backed up. Create a backup on another disk."),
 		})
 	}
-	age := Check{Name: checkBackupAge, Count: int(now.Sub(*newest).Hours() / 24)}
+	age := site.Check{Name: checkBackupAge, Count: int(now.Sub(*newest).Hours() / 24)}
 	if age.OK = age.Count < maxBackupAgeDays; age.OK {
 		age.Sentence = i18n.T("api.checkBackupRecent", "The last backup is less than a week old.")
 	} else {
@@ -170,22 +150,22 @@ func (c *ClusterHealth) recoveryChecks(now time.Time, reported *time.Time) []Che
 	return append(checks, age)
 }
 
-// checks returns one failed check if this node is outside the Raft cluster or there is no leader. Otherwise it reports unreachable nodes
-// (only on the leader) and, if there are several nodes, a risky cluster size or a node without a vote. It returns nil on a device that is
-// not a node, or is still starting. ownID is this device's id.
-func (m *Members) checks(ownID string) []Check {
+// memberChecks returns one failed check if this node is outside the Raft cluster or there is no leader. Otherwise it reports unreachable
+// nodes (only on the leader) and, if there are several nodes, a risky cluster size or a node without a vote. It returns nil on a device
+// that is not a node, or is still starting. ownID is this device's id.
+func memberChecks(m *site.Members, ownID string) []site.Check {
 	if m.ObservedOnly {
 		return nil // a device outside the Raft cluster has too little information
 	}
-	leader := slices.IndexFunc(m.Members, func(item Member) bool { return item.Leader })
+	leader := slices.IndexFunc(m.Members, func(item site.Member) bool { return item.Leader })
 	if leader < 0 && m.Starting {
 		return nil
 	}
 	if !m.Outside.IsZero() {
-		return []Check{{Name: checkOutside, Sentence: m.Outside}}
+		return []site.Check{{Name: checkOutside, Sentence: m.Outside}}
 	}
 	if leader < 0 {
-		return []Check{{
+		return []site.Check{{
 			Name: checkLeader, Count: len(m.Members),
 			Sentence: i18n.T(
 				"api.checkNoQuorum",
@@ -193,14 +173,14 @@ func (m *Members) checks(ownID string) []Check {
 			),
 		}}
 	}
-	var checks []Check
+	var checks []site.Check
 	for i := range m.Members {
 		member := &m.Members[i]
 		// Only the leader is in contact with every node.
 		if !member.Healthy && m.Members[leader].ID == ownID {
 			checks = append(
 				checks,
-				Check{
+				site.Check{
 					Name:  checkNode,
 					About: member.Name,
 					Sentence: i18n.T(
@@ -213,13 +193,13 @@ func (m *Members) checks(ownID string) []Check {
 		}
 	}
 	if !m.Warning.IsZero() && len(m.Members) > 1 {
-		checks = append(checks, Check{Name: checkNodes, Count: len(m.Members), Sentence: m.Warning})
+		checks = append(checks, site.Check{Name: checkNodes, Count: len(m.Members), Sentence: m.Warning})
 	}
 	return checks
 }
 
-// CorruptionCheck is the failed check for a database that was corrupted on disk while it was open.
-var CorruptionCheck = Check{
+// corruptionCheck is the failed check for a database that was corrupted on disk while it was open.
+var corruptionCheck = site.Check{
 	Name: "damage",
 	Sentence: i18n.T(
 		"api.checkDamage",
@@ -228,17 +208,17 @@ var CorruptionCheck = Check{
 }
 
 // DeviceChecks checks this device's clock, data folder, disk and database, without reading all data.
-func DeviceChecks(health *store.Health) []Check {
-	var checks []Check
+func DeviceChecks(health *store.Health) []site.Check {
+	var checks []site.Check
 	for _, check := range []struct {
 		name          string
 		trouble, fine i18n.Text
 	}{
 		{"clock", health.ClockSuspicion, i18n.T("api.checkClock", "The clock is consistent with those of other devices.")},
 		{"folder", health.FolderWarning, i18n.T("api.checkFolder", "The data folder is on a local disk.")},
-		{"rebuilt", RebuiltMessage(health.Rebuilt), i18n.T("api.checkDatabase", "The database is complete.")},
+		{"rebuilt", rebuiltMessage(health.Rebuilt), i18n.T("api.checkDatabase", "The database is complete.")},
 	} {
-		result := Check{Name: check.name, OK: check.trouble.IsZero(), Sentence: check.trouble, About: health.Rebuilt}
+		result := site.Check{Name: check.name, OK: check.trouble.IsZero(), Sentence: check.trouble, About: health.Rebuilt}
 		if result.OK {
 			result.Sentence = check.fine
 		}
@@ -246,10 +226,10 @@ func DeviceChecks(health *store.Health) []Check {
 	}
 	checks = append(checks, diskCheck(health))
 	if health.TablesDamaged {
-		checks = append(checks, CorruptionCheck)
+		checks = append(checks, corruptionCheck)
 	}
 	if health.PurgeWaiting {
-		checks = append(checks, Check{Name: "purge", OK: true, Sentence: i18n.T(
+		checks = append(checks, site.Check{Name: "purge", OK: true, Sentence: i18n.T(
 			"api.checkPurge",
 			"Erased content is still in this device's files. Its removal starts after at most {{.minutes}} minutes, or when Holdfast is closed.",
 			"minutes", int(store.PurgeDelayMax.Minutes()),
@@ -258,17 +238,8 @@ func DeviceChecks(health *store.Health) []Check {
 	return checks
 }
 
-// Check is the result of one health check.
-type Check struct {
-	Name     string    `json:"name"`
-	OK       bool      `json:"ok"`
-	Sentence i18n.Text `json:"sentence"`
-	Count    int       `json:"count,omitempty" doc:"the number in the message, such as days, nodes or edits"`
-	About    string    `json:"about,omitempty" doc:"the subject, such as a node's name or a folder"`
-}
-
-// RebuiltMessage tells the user where the files of a corrupt database were moved. It returns the empty text if folder is empty.
-func RebuiltMessage(folder string) i18n.Text {
+// rebuiltMessage tells the user where the files of a corrupt database were moved. It returns the empty text if folder is empty.
+func rebuiltMessage(folder string) i18n.Text {
 	if folder == "" {
 		return i18n.Text{}
 	}
@@ -279,51 +250,10 @@ func RebuiltMessage(folder string) i18n.Text {
 	)
 }
 
-// Renumbering is a record whose number changed when the cluster was recovered.
-type Renumbering struct {
-	Record Ref      `json:"record"`
-	Former []string `json:"former" doc:"its former numbers, which searches still find"`
-}
-
-// RenumberedRecords lists the renumbered records, ordered by their current number.
-type RenumberedRecords struct {
-	Records []Renumbering `json:"records"`
-}
-
-// ListRenumbered returns the records whose number changed in a disaster recovery, and their former numbers. It leaves out numbers
-// without the code of the record's site, such as those from before a move. An organisation-wide record is listed with any former number.
-func ListRenumbered(_ context.Context, r *ReadContext) (RenumberedRecords, error) {
-	list := RenumberedRecords{Records: []Renumbering{}}
-	for _, item := range r.Tables.Renumbered() {
-		if former := numbersOfSite(item.Row.Space.Site(), item.Former); len(former) > 0 {
-			list.Records = append(list.Records, Renumbering{*r.Ref(item.Row.ID), former})
-		}
-	}
-	return list, nil
-}
-
-// numbersOfSite keeps the numbers that contain a site's code, or all of them if site is "". That drops the numbers that a ticket had at
-// another site before it was moved, since a move is not a renumbering.
-func numbersOfSite(site string, numbers []string) []string {
-	if site == "" {
-		return numbers // organisation-wide records have no site code in their numbers
-	}
-	return slices.DeleteFunc(slices.Clone(numbers), func(number string) bool { return !strings.Contains(number, "-"+site+"-") })
-}
-
 // GetClusterHealth returns the cluster's recovery and backup status and all its health checks, followed by those of the jobs and
-// the areas. The status route leaves the latter out, because scripts take a failed check there for a fault of the device.
-func GetClusterHealth(ctx context.Context, r *ReadContext) (ClusterHealth, error) {
-	health, err := BuildClusterHealth(ctx, r.Services)
-	r = r.NewReadContext() // an unreadable record must not fail the page that reports damage
-	health.Checks = slices.Concat(
-		health.Checks, JobChecks(r.Services), automationReviewChecks(r), vacancyChecks(r), filterChecks(r), leftoverChecks(ctx, r),
-		permissionChecks(r),
-	)
-	for _, module := range r.Extensions.All {
-		if module.Checks != nil {
-			health.Checks = append(health.Checks, module.Checks(r)...)
-		}
-	}
+// the records. The status route leaves the latter out, because scripts take a failed check there for a fault of the device.
+func GetClusterHealth(ctx context.Context, v *Monitor) (ClusterHealth, error) {
+	health, err := BuildClusterHealth(ctx, v)
+	health.Checks = slices.Concat(health.Checks, v.Jobs.Checks(), v.RecordChecks(ctx))
 	return health, err
 }

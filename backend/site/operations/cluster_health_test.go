@@ -1,4 +1,4 @@
-package site
+package operations
 
 import (
 	"slices"
@@ -7,10 +7,11 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
 )
 
 // failedChecks returns the names of the checks that failed.
-func failedChecks(checks []Check) (names []string) {
+func failedChecks(checks []site.Check) (names []string) {
 	for _, check := range checks {
 		if !check.OK {
 			names = append(names, check.Name)
@@ -59,27 +60,27 @@ func TestHealthChecksReportProblems(t *testing.T) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}
-	members := Members{
-		Members: []Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}},
+	members := site.Members{
+		Members: []site.Member{{ID: "1", Name: "N1", Healthy: true, Leader: true}, {ID: "2", Name: "N2"}},
 		Warning: i18n.Verbatim("An even number."),
 	}
-	if got := failedChecks(members.checks("1")); !slices.Equal(got, []string{checkNode, checkNodes}) {
+	if got := failedChecks(memberChecks(&members, "1")); !slices.Equal(got, []string{checkNode, checkNodes}) {
 		t.Errorf("nodes, as their leader sees them: %v", got)
 	}
-	if got := failedChecks(members.checks("2")); !slices.Equal(got, []string{checkNodes}) {
+	if got := failedChecks(memberChecks(&members, "2")); !slices.Equal(got, []string{checkNodes}) {
 		t.Errorf("nodes, as one sees them that does not lead: %v", got)
 	}
 	members.Members[0].Leader = false
-	if got := failedChecks(members.checks("1")); !slices.Equal(got, []string{checkLeader}) {
+	if got := failedChecks(memberChecks(&members, "1")); !slices.Equal(got, []string{checkLeader}) {
 		t.Errorf("nodes without a leader: %v", got)
 	}
 	members.Starting = true
-	if got := failedChecks(members.checks("1")); len(got) > 0 {
+	if got := failedChecks(memberChecks(&members, "1")); len(got) > 0 {
 		t.Errorf("nodes without a leader yet: %v", got)
 	}
 	members.Starting = false
 	members.ObservedOnly = true
-	if got := failedChecks(members.checks("1")); len(got) > 0 {
+	if got := failedChecks(memberChecks(&members, "1")); len(got) > 0 {
 		t.Errorf("nodes that are only seen: %v", got)
 	}
 	if got := failedChecks(DeviceChecks(&store.Health{})); len(got) > 0 {

@@ -1,4 +1,4 @@
-package site
+package operations
 
 import (
 	"cmp"
@@ -8,94 +8,45 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/approval"
+	"holdfast/backend/site"
 )
 
-// OutageDrill is the cause of an outage that a drill simulates.
-const OutageDrill = "drill"
+// Backlog finds the work that waits for a leader, as one reader may see it.
+type Backlog struct {
+	OutageView
 
-// Outage is a period in which this device has no working leader, so that its edits stay tentative.
-type Outage struct {
-	Cause    string    `json:"cause" enum:"no_node,no_leader,stalled,paused,drill"`
-	Since    time.Time `json:"since" doc:"the last contact with a node or leader; if stalled, since when edits have waited"`
-	Sentence i18n.Text `json:"sentence"`
+	Desk               *desk.Desk
+	Cache              *desk.RecordCache
+	Person             record.ID
+	AsOf               time.Time
+	Provisional        func(*record.State) string // returns a record's provisional number
+	PendingCount       func() int
+	ProvisionalDevices func() ([]record.DeviceID, error)
 }
 
-// Delay is one type of work that waits for the end of an outage.
-type Delay struct {
-	Key   string    `json:"key" doc:"a stable name, such as mail"`
-	Label i18n.Text `json:"label"`
-	Count *int      `json:"count" doc:"how many items wait, as far as this device knows; null if it cannot know"`
-}
-
-// Capability is something that this device can or cannot do without a leader.
-type Capability struct {
-	Key       string    `json:"key" doc:"a stable name, such as approvals"`
-	Available bool      `json:"available"`
-	Sentence  i18n.Text `json:"sentence"`
-	Failure   i18n.Text `json:"failure,omitzero" doc:"why the latest attempt failed, if it did"`
-}
-
-// Rank returns the sort position of a type of delayed work: 0 if items are waiting, 1 if their number is unknown, and 2 if none are.
-func (d Delay) Rank() int {
-	switch {
-	case d.Count == nil:
-		return 1
-	case *d.Count == 0:
-		return 2
-	}
-	return 0
-}
-
-// tentativeRecords is the result of TentativeRecords, as a type of its own for Memo.
-type tentativeRecords []*record.State
-
-// TentativeRecords returns the records of all kinds that have tentative edits. It reads them once for each context, and keeps read errors
-// for r.Cache.Err.
-func (r *ReadContext) TentativeRecords() []*record.State {
-	return Memo(r, func() (all tentativeRecords) {
-		for _, id := range r.Tables.Matching(query.FacetMark, query.MarkPending) {
-			if state := r.Cache.Get(id); state != nil && state.Pending > 0 {
-				all = append(all, state)
-			}
-		}
-		return all
-	})
-}
-
-// SyncStatus returns the sync layer's status, which it reads once for each context.
-func (r *ReadContext) SyncStatus() SyncStatus { return Memo(r, r.Sync.Status) }
-
-// IsOutage reports whether this device has no working leader.
-func (r *ReadContext) IsOutage() bool { return r.SyncStatus().Outage != nil }
-
-// NamesInReach returns the names of those given devices that are this device or a connected peer. While there is a working leader it
-// returns all names, because laptops then sync through a node, so a missing connection says nothing about them.
-func (r *ReadContext) NamesInReach(devices []*record.State) (names []string) {
-	peers := r.SyncStatus().Peers
-	for _, state := range devices {
-		device := record.DeviceID(state.ID)
-		isConnected := slices.ContainsFunc(peers, func(p Peer) bool { return p.Connected && p.Device == device.String() })
-		if isConnected || device == r.Device || !r.IsOutage() {
-			names = append(names, state.Text(trait.FieldTitle))
-		}
-	}
-	return names
+// OutageView is what a request knows of an outage. site.ReadContext documents its methods.
+type OutageView interface {
+	SyncStatus() site.SyncStatus
+	IsOutage() bool
+	NamesInReach(devices []*record.State) []string
+	TentativeRecords() []*record.State
+	AreaDelays(ctx context.Context, since time.Time) ([]site.Delay, []site.Capability, error)
 }
 
 // Delays lists everything that waits for the end of an outage, and what works in the meantime.
 type Delays struct {
-	Delays       []Delay      `json:"delays" doc:"those with waiting items first, then those without a count"`
-	Capabilities []Capability `json:"capabilities"`
-	Revoked      []string     `json:"revoked,omitempty" doc:"the IDs of the revoked devices, which may still be listed as peers"`
+	Delays       []site.Delay      `json:"delays" doc:"those with waiting items first, then those without a count"`
+	Capabilities []site.Capability `json:"capabilities"`
+	Revoked      []string          `json:"revoked,omitempty" doc:"the IDs of the revoked devices, which may still be listed as peers"`
 }
 
 // ListDelays returns the work of all areas that waits for a Raft leader, what this device can do without one, and the revoked devices.
-func ListDelays(ctx context.Context, r *ReadContext) (Delays, error) {
+func ListDelays(ctx context.Context, r *Backlog) (Delays, error) {
 	since := r.AsOf
 	if outage := r.SyncStatus().Outage; outage != nil {
 		since = outage.Since
@@ -104,21 +55,12 @@ func ListDelays(ctx context.Context, r *ReadContext) (Delays, error) {
 	if err != nil {
 		return Delays{}, err
 	}
-	capabilities := genericCapabilities(r)
-	for _, module := range r.Extensions.All {
-		if module.Capabilities != nil {
-			capabilities = append(capabilities, module.Capabilities(r)...)
-		}
-		if module.Delays == nil {
-			continue
-		}
-		ofModule, err := module.Delays(ctx, r, since)
-		if err != nil {
-			return Delays{}, err
-		}
-		delays = append(delays, ofModule...)
+	ofAreas, capabilities, err := r.AreaDelays(ctx, since)
+	if err != nil {
+		return Delays{}, err
 	}
-	slices.SortStableFunc(delays, func(a, b Delay) int { return cmp.Compare(a.Rank(), b.Rank()) })
+	delays, capabilities = append(delays, ofAreas...), append(genericCapabilities(r), capabilities...)
+	slices.SortStableFunc(delays, func(a, b site.Delay) int { return cmp.Compare(a.Rank(), b.Rank()) })
 	view := Delays{Delays: delays, Capabilities: capabilities}
 	for _, device := range r.Cache.Find(identity.Device, nil) {
 		if isRevoked(device) {
@@ -135,22 +77,22 @@ func isRevoked(device *record.State) bool {
 
 // genericDelays lists the work that waits for a leader and belongs to no ITSM area. It counts tentative edits, provisional numbers,
 // provisional approval decisions and uncommitted spare laptops, and names automation, publishing and invitations without a count.
-func genericDelays(r *ReadContext) ([]Delay, error) {
+func genericDelays(r *Backlog) ([]site.Delay, error) {
 	var numbers, approvals int
 	for _, state := range r.TentativeRecords() {
 		if r.Provisional(state) != "" && state.Text(trait.FieldNumber) == "" {
 			numbers++
 		}
-		status := r.Desk.Approvals().ApprovalOf(state, r.Actor.Person)
+		status := r.Desk.Approvals().ApprovalOf(state, r.Person)
 		if status != nil && status.Provisional && (!status.Open || status.Result.Outcome != approval.Waiting) ||
 			r.Desk.Approvals().HasProvisionalDirectDecision(state) {
 			approvals++
 		}
 	}
-	devices, err := r.Sync.ProvisionalDevices()
+	devices, err := r.ProvisionalDevices()
 	devices = slices.DeleteFunc(devices, func(device record.DeviceID) bool { return isRevoked(r.Cache.Get(identity.DeviceRecord(device))) })
-	return []Delay{
-		{Key: "edits", Label: i18n.T("api.delayEdits", "Edits that are waiting for a node"), Count: new(r.Store.PendingCount())},
+	return []site.Delay{
+		{Key: "edits", Label: i18n.T("api.delayEdits", "Edits that are waiting for a node"), Count: new(r.PendingCount())},
 		{Key: "numbers", Label: i18n.T("api.delayNumbers", "Records with a provisional number"), Count: &numbers},
 		{Key: "approvals", Label: i18n.T("api.delayApprovals", "Provisional approvals and rejections"), Count: &approvals},
 		{Key: "devices", Label: i18n.T("api.delayDevices", "Spare laptops whose admission is not committed yet"), Count: new(len(devices))},
@@ -165,11 +107,11 @@ func genericDelays(r *ReadContext) ([]Delay, error) {
 
 // genericCapabilities lists what every device can do without a leader (edit, show alerts, approve), and says which reachable devices, if
 // any, are authorised to admit spare laptops.
-func genericCapabilities(r *ReadContext) []Capability {
+func genericCapabilities(r *Backlog) []site.Capability {
 	admitting := r.NamesInReach(slices.DeleteFunc(r.Cache.Find(identity.Device, nil), func(device *record.State) bool {
 		return !device.Shown(identity.FieldMayAdmit).AsFlag() || isRevoked(device)
 	}))
-	admission := Capability{
+	admission := site.Capability{
 		Key: "spare_laptops",
 		Sentence: i18n.T(
 			"api.cannotAdmit", "Spare laptops can join this site only with the recovery key, because no device within reach may invite them.",
@@ -188,7 +130,7 @@ func genericCapabilities(r *ReadContext) []Capability {
 			"api.canAdmit", "Spare laptops can be admitted on: {{.devices}}.", "devices", strings.Join(admitting, ", "),
 		)
 	}
-	return []Capability{
+	return []site.Capability{
 		{
 			Key: "records", Available: true,
 			Sentence: i18n.T(

@@ -1,17 +1,18 @@
-package site
+package operations
 
 import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/site"
 )
 
 // Device is an enrolled device.
 type Device struct {
-	NamedID
+	site.NamedID
 	Role        string     `json:"role"`
-	Person      *Ref       `json:"person,omitempty"`
-	SharedWith  []Ref      `json:"sharedWith,omitempty" doc:"further people who may sign in on it"`
+	Person      *site.Ref  `json:"person,omitempty"`
+	SharedWith  []site.Ref `json:"sharedWith,omitempty" doc:"further people who may sign in on it"`
 	Site        string     `json:"site,omitempty"`
 	Sites       []string   `json:"sites" doc:"further sites whose data it receives"`
 	Enrolled    time.Time  `json:"enrolled"`
@@ -29,7 +30,7 @@ type Device struct {
 
 	MayAdmit      bool       `json:"mayAdmit,omitempty" doc:"an administrator has authorised it to admit spare laptops without a node"`
 	MayAdmitUntil *time.Time `json:"mayAdmitUntil,omitempty" doc:"when that authorisation ends unless the leader renews it; absent while it is not in effect"`
-	AdmittedBy    *Ref       `json:"admittedBy,omitempty" doc:"the person who admitted it without a node"`
+	AdmittedBy    *site.Ref  `json:"admittedBy,omitempty" doc:"the person who admitted it without a node"`
 	AdmittedOn    string     `json:"admittedOn,omitempty" doc:"the id of the laptop that admitted it without a node"`
 	AdmittedWith  string     `json:"admittedWith,omitempty" doc:"how it was admitted without a node: authorised_device or recovery_key"`
 	Provisional   bool       `json:"provisional,omitempty" doc:"it joined without a node, and its admission is not committed yet"`

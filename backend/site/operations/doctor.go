@@ -1,4 +1,4 @@
-package site
+package operations
 
 import (
 	"cmp"
@@ -7,51 +7,52 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/store"
+	"holdfast/backend/site"
 )
 
 // DoctorReport holds the results of a full check of this device.
 type DoctorReport struct {
-	Checks []Check `json:"checks"`
+	Checks []site.Check `json:"checks"`
 }
 
 // RunDoctor reads and verifies all stored data and the configuration repository, and returns the findings, lost attachments and
 // device checks. Damage to the configuration repository is repaired on the way.
-func RunDoctor(ctx context.Context, r *ReadContext) (DoctorReport, error) {
+func RunDoctor(ctx context.Context, r *Monitor) (DoctorReport, error) {
 	findings, err := r.Store.Verify(ctx)
 	if err != nil {
 		return DoctorReport{}, err
 	}
-	lost, err := lostAttachments(r.Services)
+	lost, err := lostAttachments(r)
 	if err != nil {
 		return DoctorReport{}, err
 	}
 	findings = append(findings, lost...)
-	report := DoctorReport{Checks: []Check{dataIntegrityCheck(len(findings))}}
+	report := DoctorReport{Checks: []site.Check{dataIntegrityCheck(len(findings))}}
 	for _, finding := range findings {
-		report.Checks = append(report.Checks, Check{Name: "damage", Sentence: finding.What})
+		report.Checks = append(report.Checks, site.Check{Name: "damage", Sentence: finding.What})
 	}
 	health := r.Store.Health()
 	health.TablesDamaged = false // the findings already report it
 	report.Checks = append(report.Checks, DeviceChecks(&health)...)
-	configuration, err := r.Config.Verify(ctx)
+	configuration, err := r.VerifyConfig(ctx)
 	report.Checks = append(report.Checks, configuration...)
 	return report, err
 }
 
 // dataIntegrityCheck returns the summary check of a full data verification, which fails if there were any findings.
-func dataIntegrityCheck(findings int) Check {
+func dataIntegrityCheck(findings int) site.Check {
 	if findings > 0 {
-		return Check{
+		return site.Check{
 			Name:     "data",
 			Count:    findings,
 			Sentence: i18n.T("api.checkDataDamaged", "Damaged parts of the stored data: {{.parts}}.", "parts", findings),
 		}
 	}
-	return Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
+	return site.Check{Name: "data", OK: true, Sentence: i18n.T("api.checkDataIntact", "All stored data was read and is intact.")}
 }
 
 // lostAttachments returns a finding for each corrupt attachment that was quarantined and that no device has replaced.
-func lostAttachments(v *Services) ([]store.Finding, error) {
+func lostAttachments(v *Monitor) ([]store.Finding, error) {
 	damaged, err := v.Store.Blobs().ListDamaged()
 	findings := make([]store.Finding, 0, len(damaged))
 	for _, blob := range damaged {
@@ -61,7 +62,7 @@ func lostAttachments(v *Services) ([]store.Finding, error) {
 }
 
 // lostAttachmentMessage names a lost file and its record, as far as they can still be read. path is that of its damaged copy.
-func lostAttachmentMessage(v *Services, blob store.BlobRef, path string) i18n.Text {
+func lostAttachmentMessage(v *Monitor, blob store.BlobRef, path string) i18n.Text {
 	if state, err := v.Store.View(blob.Record); err == nil && state != nil {
 		for _, file := range attachment.Of(state) {
 			if file.Blob == blob.Hash {

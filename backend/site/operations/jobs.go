@@ -1,4 +1,4 @@
-package site
+package operations
 
 import (
 	"context"
@@ -9,6 +9,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/scheduler"
+	"holdfast/backend/site"
 )
 
 // BackgroundJobs lists the jobs of this device, and then those that other nodes have reported.
@@ -32,15 +34,29 @@ type OtherNodes interface {
 	RetryNodeJob(ctx context.Context, person record.ID, failed BackgroundJob) error
 }
 
-// ListJobs returns the jobs with their last results. It needs the permission to manage the cluster.
-func ListJobs(_ context.Context, r *ReadContext) (BackgroundJobs, error) {
-	if err := CheckPermission(r.Services, policy.ClusterManage); err != nil {
-		return BackgroundJobs{}, err
-	}
-	return BackgroundJobs{Jobs: allJobs(r.Services)}, nil
+// Scheduler runs this device's jobs.
+type Scheduler interface {
+	Results() []scheduler.Result
+	RunJob(ctx context.Context, name string) error
 }
 
-func allJobs(v *Services) (jobs []BackgroundJob) {
+// Jobs lists and runs background jobs for a person.
+type Jobs struct {
+	Scheduler       Scheduler
+	OtherNodes      OtherNodes
+	Person          record.ID
+	CheckPermission func(permission string) error
+}
+
+// ListJobs returns the jobs with their last results. It needs the permission to manage the cluster.
+func ListJobs(_ context.Context, r *Jobs) (BackgroundJobs, error) {
+	if err := r.CheckPermission(policy.ClusterManage); err != nil {
+		return BackgroundJobs{}, err
+	}
+	return BackgroundJobs{Jobs: allJobs(r)}, nil
+}
+
+func allJobs(v *Jobs) (jobs []BackgroundJob) {
 	for _, result := range v.Scheduler.Results() {
 		job := BackgroundJob{Name: result.Name, Label: result.Label, LastRun: result.At, Failures: result.Failures}
 		if result.Err != nil {
@@ -48,12 +64,12 @@ func allJobs(v *Services) (jobs []BackgroundJob) {
 		}
 		jobs = append(jobs, job)
 	}
-	return append(jobs, v.OtherNodes().NodeJobs()...)
+	return append(jobs, v.OtherNodes.NodeJobs()...)
 }
 
 // RunJob runs one of this device's jobs now, and returns the list with its result. It fails with fault.NotFound for any other job.
 // Given the id of another node, it retries the job there instead, unless it is no longer listed as failed.
-func RunJob(ctx context.Context, r *ReadContext, node, name string) (BackgroundJobs, error) {
+func RunJob(ctx context.Context, r *Jobs, node, name string) (BackgroundJobs, error) {
 	list, err := ListJobs(ctx, r)
 	if err != nil {
 		return list, err
@@ -61,9 +77,9 @@ func RunJob(ctx context.Context, r *ReadContext, node, name string) (BackgroundJ
 	i := slices.IndexFunc(list.Jobs, func(job BackgroundJob) bool { return job.Name == name && job.Node == node })
 	if node != "" {
 		if i >= 0 && list.Jobs[i].Failures > 0 {
-			err = r.OtherNodes().RetryNodeJob(ctx, r.Actor.Person, list.Jobs[i])
+			err = r.OtherNodes.RetryNodeJob(ctx, r.Person, list.Jobs[i])
 		}
-		return BackgroundJobs{Jobs: allJobs(r.Services)}, err
+		return BackgroundJobs{Jobs: allJobs(r)}, err
 	}
 	if i < 0 {
 		return list, fault.New(fault.NotFound, "site.RunJob", i18n.T(
@@ -77,11 +93,11 @@ func RunJob(ctx context.Context, r *ReadContext, node, name string) (BackgroundJ
 // jobFailuresTolerated is how many runs in a row may fail without a health check failing. A change of leader can interrupt any one run.
 const jobFailuresTolerated = 1
 
-// JobChecks returns a failed check for each job that keeps failing. Everybody sees those, so they leave out the cause.
-func JobChecks(v *Services) (checks []Check) {
+// Checks returns a failed check for each job that keeps failing. Everybody sees those, so they leave out the cause.
+func (v *Jobs) Checks() (checks []site.Check) {
 	for _, result := range allJobs(v) {
 		if result.Failures > jobFailuresTolerated {
-			checks = append(checks, Check{Name: "background_job", About: result.Name, Count: result.Failures, Sentence: i18n.T(
+			checks = append(checks, site.Check{Name: "background_job", About: result.Name, Count: result.Failures, Sentence: i18n.T(
 				"jobs.failing", "The background job “{{.job}}” keeps failing. An administrator finds the cause under Sync → Health.",
 				"job", result.Label,
 			)})

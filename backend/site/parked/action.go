@@ -1,29 +1,29 @@
-package site
+// Package parked groups the edits that the leader has parked into the actions that people made, and dismisses or withdraws them.
+// Package conflict shows them to a reader.
+package parked
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 )
 
-// ParkedAction holds the parked edits of one business action, in the order in which they were made, but with the files of its comments
+// Action holds the parked edits of one business action, in the order in which they were made, but with the files of its comments
 // last. People see and settle it as a whole.
-type ParkedAction struct {
+type Action struct {
 	Parts []store.ParkedEdit
-	// superseded holds earlier attempts whose retry was parked too. They are settled with the action, but never applied.
-	superseded []*record.Edit
+	// Superseded holds earlier attempts whose retry was parked too. They are settled with the action, but never applied.
+	Superseded []*record.Edit
 }
 
-// GroupParked returns the actions of parked edits, oldest first. An edit belongs to the one that it waits with or retries, a file to its
+// Group returns the actions of parked edits, oldest first. An edit belongs to the one that it waits with or retries, a file to its
 // comment, and the edits of a record that was never created belong together, as do one person's edits of a moved ticket. Edits of
 // compromised devices never join others.
-func GroupParked(edits []store.ParkedEdit) []ParkedAction {
+func Group(edits []store.ParkedEdit) []Action {
 	edits = slices.DeleteFunc(slices.Clone(edits), func(p store.ParkedEdit) bool { return len(p.Edit.Mutations) == 0 })
 	slices.SortStableFunc(edits, func(a, b store.ParkedEdit) int {
 		return cmp.Or(cmp.Compare(a.Edit.Time, b.Edit.Time), cmp.Compare(a.Outcome.Commit, b.Outcome.Commit))
@@ -33,10 +33,10 @@ func GroupParked(edits []store.ParkedEdit) []ParkedAction {
 		edits[i].Edit = desk.AsDecided(edits[i].Edit)
 		links.connect(i)
 	}
-	actions := make([]ParkedAction, len(edits))
+	actions := make([]Action, len(edits))
 	for i, p := range edits {
 		if action := &actions[links.first(i)]; links.retried[i] {
-			action.superseded = append(action.superseded, p.Edit)
+			action.Superseded = append(action.Superseded, p.Edit)
 		} else if !links.listed[i] {
 			action.Parts = append(action.Parts, p)
 		}
@@ -46,7 +46,7 @@ func GroupParked(edits []store.ParkedEdit) []ParkedAction {
 			action.Parts = append(action.Parts, p)
 		}
 	}
-	return slices.DeleteFunc(actions, func(a ParkedAction) bool { return len(a.Parts) == 0 })
+	return slices.DeleteFunc(actions, func(a Action) bool { return len(a.Parts) == 0 })
 }
 
 // parkedLinks is a union-find structure over the indexes of parked edits.
@@ -78,7 +78,7 @@ func newParkedLinks(edits []store.ParkedEdit) *parkedLinks {
 // connect joins an edit with those that it depends on. It must be called in the order of the edits.
 func (l *parkedLinks) connect(i int) {
 	p := l.edits[i]
-	if reasonCode(p) == desk.ReasonTeamReviews { // It names the edit that it is about, but is settled by itself.
+	if ReasonCode(p) == desk.ReasonTeamReviews { // It names the edit that it is about, but is settled by itself.
 		return
 	}
 	if id, waits := desk.WaitsWith(p.Outcome.Reason); waits {
@@ -86,7 +86,7 @@ func (l *parkedLinks) connect(i int) {
 			l.join(i, other)
 		}
 	}
-	hasLeft := reasonCode(p) == string(desk.ReasonMoved) || reasonCode(p) == record.ReasonLifted
+	hasLeft := ReasonCode(p) == string(desk.ReasonMoved) || ReasonCode(p) == record.ReasonLifted
 	if key := [2]record.ID{p.Edit.Author, p.Edit.Mutations[0].Record}; hasLeft {
 		if other, has := l.moved[key]; has {
 			l.join(i, other)
@@ -108,7 +108,7 @@ func (l *parkedLinks) connect(i int) {
 					l.retried[other] = true
 				}
 			}
-		case m.Op == record.OpCreate && reasonCode(p) != record.ReasonExists:
+		case m.Op == record.OpCreate && ReasonCode(p) != record.ReasonExists:
 			l.creations[m.Record] = i
 		case isMissing:
 			l.join(i, creation)
@@ -118,7 +118,7 @@ func (l *parkedLinks) connect(i int) {
 
 // join puts two edits into one action, and reports whether that is allowed.
 func (l *parkedLinks) join(a, b int) bool {
-	if isQuarantined(l.edits[a]) != isQuarantined(l.edits[b]) {
+	if IsQuarantined(l.edits[a]) != IsQuarantined(l.edits[b]) {
 		return false
 	}
 	if a, b = l.first(a), l.first(b); a != b {
@@ -135,19 +135,19 @@ func (l *parkedLinks) first(i int) int {
 	return i
 }
 
-// cause returns the edit because of which the action waits.
-func (a ParkedAction) cause() store.ParkedEdit {
+// Cause returns the edit because of which the action waits.
+func (a Action) Cause() store.ParkedEdit {
 	return a.Parts[max(0, slices.IndexFunc(a.Parts, func(p store.ParkedEdit) bool {
 		_, waits := desk.WaitsWith(p.Outcome.Reason)
 		return !waits
 	}))]
 }
 
-// subject returns the record of the action's first edit.
-func (a ParkedAction) subject() record.ID { return a.Parts[0].Edit.Mutations[0].Record }
+// Subject returns the record of the action's first edit.
+func (a Action) Subject() record.ID { return a.Parts[0].Edit.Mutations[0].Record }
 
-// edits returns the edits that applying the action repeats.
-func (a ParkedAction) edits() (edits []*record.Edit) {
+// Edits returns the edits that applying the action repeats.
+func (a Action) Edits() (edits []*record.Edit) {
 	for _, p := range a.Parts {
 		edits = append(edits, p.Edit)
 	}
@@ -155,10 +155,10 @@ func (a ParkedAction) edits() (edits []*record.Edit) {
 }
 
 // AllEdits includes the superseded edits.
-func (a ParkedAction) AllEdits() []*record.Edit { return append(a.edits(), a.superseded...) }
+func (a Action) AllEdits() []*record.Edit { return append(a.Edits(), a.Superseded...) }
 
-// asOneEdit returns an edit with all the action's mutations, for display.
-func (a ParkedAction) asOneEdit() *record.Edit {
+// AsOneEdit returns an edit with all the action's mutations, for display.
+func (a Action) AsOneEdit() *record.Edit {
 	whole := &record.Edit{Header: a.Parts[0].Edit.Header}
 	for _, p := range a.Parts {
 		whole.Mutations = append(whole.Mutations, p.Edit.Mutations...)
@@ -167,9 +167,10 @@ func (a ParkedAction) asOneEdit() *record.Edit {
 }
 
 // Records returns the distinct records that the action would change.
-func (a ParkedAction) Records() []record.ID { return editedRecords(a.asOneEdit()) }
+func (a Action) Records() []record.ID { return EditedRecords(a.AsOneEdit()) }
 
-func editedRecords(edit *record.Edit) (ids []record.ID) {
+// EditedRecords returns the distinct records of an edit's mutations.
+func EditedRecords(edit *record.Edit) (ids []record.ID) {
 	for i := range edit.Mutations {
 		if id := edit.Mutations[i].Record; !slices.Contains(ids, id) {
 			ids = append(ids, id)
@@ -178,9 +179,9 @@ func editedRecords(edit *record.Edit) (ids []record.ID) {
 	return ids
 }
 
-// ActionsByEdit indexes actions by each of their edits.
-func ActionsByEdit(actions []ParkedAction) map[record.EditID]ParkedAction {
-	index := map[record.EditID]ParkedAction{}
+// ByEdit indexes actions by each of their edits.
+func ByEdit(actions []Action) map[record.EditID]Action {
+	index := map[record.EditID]Action{}
 	for _, action := range actions {
 		for _, edit := range action.AllEdits() {
 			index[edit.ID] = action
@@ -189,60 +190,32 @@ func ActionsByEdit(actions []ParkedAction) map[record.EditID]ParkedAction {
 	return index
 }
 
-// AllParked returns the readable parked edits whose settlement is not committed.
-func AllParked(ctx context.Context, from Store) (all []store.ParkedEdit, err error) {
-	for cursor, first := "", true; first || cursor != ""; first = false {
-		var page []store.ParkedEdit
-		if page, cursor, err = from.Parked(ctx, cursor); err != nil {
-			return nil, err
-		}
-		all = append(all, page...)
-	}
-	return slices.DeleteFunc(all, func(p store.ParkedEdit) bool { return len(p.Edit.Mutations) == 0 }), nil
-}
+// IsQuarantined reports whether an edit was parked because its device is compromised.
+func IsQuarantined(p store.ParkedEdit) bool { return ReasonCode(p) == desk.DeviceCompromised }
 
-// tentativeSettlement returns the tentative edit that settles a parked one, or nil.
-func tentativeSettlement(v *Services, parked *record.Edit) *record.Edit {
-	for _, id := range editedRecords(parked) {
-		for _, edit := range v.Store.PendingOf(id) {
-			if edit.ResolvesParked(parked.ID) {
-				return edit
+// ReasonCode returns the code of the reason for which an edit was parked, or "".
+func ReasonCode(p store.ParkedEdit) string { return cmp.Or(p.Outcome.Reason, &record.Reason{}).Code }
+
+// EditsWith returns the action's edits with corrected values, so that none of the later ones undoes a correction.
+func (a Action) EditsWith(corrections []record.Pair) []*record.Edit {
+	correct := func(field string, value *record.Value) {
+		if at := slices.IndexFunc(corrections, func(c record.Pair) bool { return c.Field == field }); at >= 0 {
+			*value = corrections[at].Value
+		}
+	}
+	edits := a.Edits()
+	for i := 1; i < len(edits); i++ {
+		edits[i] = new(*edits[i])
+		edits[i].Mutations = slices.Clone(edits[i].Mutations)
+		for k := range edits[i].Mutations {
+			if m := &edits[i].Mutations[k]; m.Record == a.Subject() {
+				correct(m.Field, &m.Value)
+				m.With = slices.Clone(m.With)
+				for j := range m.With {
+					correct(m.With[j].Field, &m.With[j].Value)
+				}
 			}
 		}
 	}
-	return nil
+	return edits
 }
-
-// OpenActions returns the parked actions that nobody has settled, not even tentatively.
-func OpenActions(ctx context.Context, v *Services) ([]ParkedAction, error) {
-	edits, err := AllParked(ctx, v.Store)
-	if len(edits) == 0 {
-		return nil, err
-	}
-	isSettled := map[record.EditID]bool{}
-	for _, p := range edits {
-		isSettled[p.Edit.ID] = tentativeSettlement(v, p.Edit) != nil || v.Desk.IsReplacedByNotice(p.Edit, p.Outcome.Reason)
-	}
-	// A settlement that was committed in between is no longer tentative, so only a second read shows it.
-	edits, err = AllParked(ctx, v.Store)
-	return GroupParked(slices.DeleteFunc(edits, func(p store.ParkedEdit) bool { return isSettled[p.Edit.ID] })), err
-}
-
-// reviewableActions returns the open actions that the actor can review. Those of compromised devices need permission to revoke devices,
-// and the notice of a refused restricted record is only for its author.
-func reviewableActions(ctx context.Context, v *Services) ([]ParkedAction, error) {
-	may, err := v.Desk.Has(v.Actor.Person, policy.DeviceRevoke)
-	if err != nil {
-		return nil, err
-	}
-	actions, err := OpenActions(ctx, v)
-	return slices.DeleteFunc(actions, func(a ParkedAction) bool {
-		cause := a.cause()
-		return !may && isQuarantined(cause) || reasonCode(cause) == desk.ReasonTeamReviews && cause.Edit.Author != v.Actor.Person
-	}), err
-}
-
-// isQuarantined reports whether an edit was parked because its device is compromised.
-func isQuarantined(p store.ParkedEdit) bool { return reasonCode(p) == desk.DeviceCompromised }
-
-func reasonCode(p store.ParkedEdit) string { return cmp.Or(p.Outcome.Reason, &record.Reason{}).Code }

@@ -1,4 +1,4 @@
-package site
+package parked
 
 import (
 	"maps"
@@ -17,9 +17,9 @@ type WaitingReply struct {
 	Text string `json:"text"`
 }
 
-// waitingReplies returns the agent's replies that applying the action would add to a record, which may be nil.
-func (a ParkedAction) waitingReplies(state *record.State) (replies []WaitingReply) {
-	for _, m := range a.asOneEdit().Mutations {
+// WaitingReplies returns the agent's replies that applying the action would add to a record, which may be nil.
+func (a Action) WaitingReplies(state *record.State) (replies []WaitingReply) {
+	for _, m := range a.AsOneEdit().Mutations {
 		if state == nil || m.Record != state.ID || m.Op != record.OpAppend || m.Field != trait.FieldReplies || m.Value.IsErased() {
 			continue
 		}
@@ -32,10 +32,10 @@ func (a ParkedAction) waitingReplies(state *record.State) (replies []WaitingRepl
 	return replies
 }
 
-// withReplies returns a copy of the action in which waiting replies have other texts, given by item id. A blank text omits the reply.
-func (a ParkedAction) withReplies(state *record.State, texts map[string]string) (ParkedAction, error) {
+// WithReplies returns a copy of the action in which waiting replies have other texts, given by item id. A blank text omits the reply.
+func (a Action) WithReplies(state *record.State, texts map[string]string) (Action, error) {
 	for item := range texts {
-		if !slices.ContainsFunc(a.waitingReplies(state), func(reply WaitingReply) bool { return reply.Item == item }) {
+		if !slices.ContainsFunc(a.WaitingReplies(state), func(reply WaitingReply) bool { return reply.Item == item }) {
 			return a, fault.New(fault.Invalid, OpSettle, i18n.T(
 				"api.replyNotWaiting", "This reply is not waiting to be sent, so it cannot be changed. Review the conflict again.",
 			))

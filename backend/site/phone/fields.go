@@ -1,4 +1,4 @@
-package site
+package phone
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // SeenValue is what the author of an action saw in a field.
@@ -18,25 +19,25 @@ type SeenValue struct {
 	Seen  []string `json:"seen" required:"false" doc:"the edits behind the field's value in the phone's data"`
 }
 
-// PhoneSet returns the mutation that sets a field to a JSON value. It replaces what the author saw, including the value of their own
+// SetMutation returns the mutation that sets a field to a JSON value. It replaces what the author saw, including the value of their own
 // earlier action, whose edit id the phone could not know. Any other value is merged or becomes a sync conflict.
-func PhoneSet(v *Services, state *record.State, field string, value any, saw SeenValue) (record.Mutation, error) {
+func SetMutation(v *site.Services, action Action, state *record.State, field string, value any, saw SeenValue) (record.Mutation, error) {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
 		return record.Mutation{}, ErrNotOnPhone()
 	}
-	m, err := v.parseMutation(kind, &MutationRequest{Op: string(record.OpSet), Field: field, Value: value, Seen: saw.Seen})
+	m, err := v.ParseMutation(kind, &site.MutationRequest{Op: string(record.OpSet), Field: field, Value: value, Seen: saw.Seen})
 	if err != nil {
 		return m, err
 	}
 	definition, _ := kind.Field(m.Field)
 	// The author may have seen an invalid value of their own that was refused. It then matches nothing.
-	shown, _ := v.parseValue(definition, saw.Value)
+	shown, _ := v.ParseValue(definition, saw.Value)
 	if m.Record = state.ID; definition.Rule == record.RuleText {
 		m.Op, m.Base = record.OpText, shown
 	}
 	surviving := state.SeenIn(m.Field)
-	m.Seen = withOwnActions(v, state.ID, m.Seen, func(row *record.Change) bool {
+	m.Seen = withOwnActions(v, action, state.ID, m.Seen, func(row *record.Change) bool {
 		return row.Field == m.Field && slices.Contains(surviving, row.Edit) && (row.To.Equal(shown) || row.Result == record.Merged)
 	})
 	// The author saw an own value that is gone. The leader looks for an erasure only after an edit that the mutation names.
@@ -48,15 +49,17 @@ func PhoneSet(v *Services, state *record.State, field string, value any, saw See
 
 // withOwnActions adds to seen the edits of the actor's earlier actions on a record for which wasSeen accepts a history row. It also makes
 // the current action's time follow all the seen edits.
-func withOwnActions(v *Services, id record.ID, seen []record.EditID, wasSeen func(*record.Change) bool) []record.EditID {
+func withOwnActions(
+	v *site.Services, action Action, id record.ID, seen []record.EditID, wasSeen func(*record.Change) bool,
+) []record.EditID {
 	history, _ := v.Desk.History(id) // without it, the worst result is a conflict with the author's own value
 	for i := range history {
 		row := &history[i]
 		if row.Author == v.Actor.Person && row.Edit.HoldsClientActions() && !slices.Contains(seen, row.Edit) && wasSeen(row) {
 			seen = append(seen, row.Edit)
 		}
-		if v.actionTiming != nil && slices.Contains(seen, row.Edit) {
-			v.actionTiming.follow(row.At)
+		if action.timing != nil && slices.Contains(seen, row.Edit) {
+			action.timing.follow(row.At)
 		}
 	}
 	return seen
@@ -71,8 +74,8 @@ type PhoneSetInput struct {
 	Currency string `json:"currency,omitempty" doc:"the currency that the author saw next to amounts"`
 }
 
-// SetFromPhone sets one of a record's PhoneFields, or a field for which it is incomplete.
-func SetFromPhone(ctx context.Context, v *Services, action PhoneAction, in *PhoneSetInput) error {
+// Set sets one of a record's PhoneFields, or a field for which it is incomplete.
+func Set(ctx context.Context, v *site.Services, action Action, in *PhoneSetInput) error {
 	state, kind, err := loadPhoneRecord(v, action)
 	if err != nil {
 		return err
@@ -80,7 +83,7 @@ func SetFromPhone(ctx context.Context, v *Services, action PhoneAction, in *Phon
 	if !slices.Contains(v.Presenter(state.Kind).PhoneFields, in.Field) && !completesRecord(v, state, kind, in) {
 		return ErrNotOnPhone()
 	}
-	m, err := PhoneSet(v, state, in.Field, in.Value, in.Saw)
+	m, err := SetMutation(v, action, state, in.Field, in.Value, in.Saw)
 	if err != nil {
 		return err
 	}
@@ -94,21 +97,22 @@ func SetFromPhone(ctx context.Context, v *Services, action PhoneAction, in *Phon
 	return err
 }
 
-// PhoneCustomFieldDrafts returns the edit that fills in custom fields which a phone showed empty, even if they were removed meanwhile.
-func PhoneCustomFieldDrafts(v *Services, state *record.State, values map[string]any, currency string) ([]record.Draft, error) {
+// CustomFieldDrafts returns the edit that fills in custom fields which a phone showed empty, even if they were removed meanwhile.
+func CustomFieldDrafts(
+	v *site.Services, action Action, state *record.State, values map[string]any, currency string,
+) ([]record.Draft, error) {
 	if len(values) == 0 {
 		return nil, nil
 	}
-	offline, names := *v, slices.Sorted(maps.Keys(values))
+	offline, names := v, slices.Sorted(maps.Keys(values))
 	var mutations []record.Mutation
 	for _, name := range names {
 		kind, known := offline.Kinds.Kind(state.Kind)
 		if !known || !strings.HasPrefix(name, record.CustomFieldPrefix) {
 			return nil, ErrNotOnPhone()
 		}
-		offline.Desk = desk.WithEarlierField(offline.Desk, kind, name)
-		offline.Kinds = offline.Desk.Kinds()
-		m, err := PhoneSet(&offline, state, name, values[name], SeenValue{})
+		offline = offline.WithDesk(desk.WithEarlierField(offline.Desk, kind, name))
+		m, err := SetMutation(offline, action, state, name, values[name], SeenValue{})
 		if err != nil {
 			return nil, err
 		}
@@ -125,9 +129,9 @@ func PhoneCustomFieldDrafts(v *Services, state *record.State, values map[string]
 
 // needsSeenCurrency reports whether an action that sets fields must also store the currency that its author saw, because the base currency
 // has changed since. It fails with fault.Invalid if the record has been given another currency of its own.
-func needsSeenCurrency(v *Services, kind *record.Kind, state *record.State, seen string, fields ...string) (bool, error) {
+func needsSeenCurrency(v *site.Services, kind *record.Kind, state *record.State, seen string, fields ...string) (bool, error) {
 	current := v.Desk.CurrencyFor(state)
-	if seen == "" || seen == current || !slices.ContainsFunc(fields, func(name string) bool { return isAmount(kind, name) }) {
+	if seen == "" || seen == current || !slices.ContainsFunc(fields, func(name string) bool { return site.IsAmount(kind, name) }) {
 		return false, nil
 	}
 	if state.Text(record.FieldCurrency) == "" && !kind.IsDenominated(state) {
@@ -140,9 +144,9 @@ func needsSeenCurrency(v *Services, kind *record.Kind, state *record.State, seen
 }
 
 // completesRecord reports whether an action supplies a value that its author saw missing, in a record whose status phones can change.
-func completesRecord(v *Services, state *record.State, kind *record.Kind, in *PhoneSetInput) bool {
+func completesRecord(v *site.Services, state *record.State, kind *record.Kind, in *PhoneSetInput) bool {
 	definition, known := kind.Field(in.Field)
-	if !known || !IsCompletableOnPhone(v, kind, definition) {
+	if !known || !IsCompletable(v, kind, definition) {
 		return false
 	}
 	seen := *state
@@ -156,9 +160,9 @@ func completesRecord(v *Services, state *record.State, kind *record.Kind, in *Ph
 	return slices.Contains(v.Desk.IncompleteFields(&seen), in.Field)
 }
 
-// IsCompletableOnPhone reports whether the action "set" accepts a field while a record is incomplete without it.
-func IsCompletableOnPhone(v *Services, kind *record.Kind, field record.Definition) bool {
-	return slices.Contains(v.Presenter(kind.Name).PhoneFields, StateField(kind)) && isCorrectable(v, kind, field)
+// IsCompletable reports whether the action "set" accepts a field while a record is incomplete without it.
+func IsCompletable(v *site.Services, kind *record.Kind, field record.Definition) bool {
+	return slices.Contains(v.Presenter(kind.Name).PhoneFields, site.StateField(kind)) && v.IsCorrectable(kind, field)
 }
 
 // PhoneTransitionInput is the input of the action "transition".
@@ -172,13 +176,13 @@ type PhoneTransitionInput struct {
 	Currency string `json:"currency,omitempty" doc:"the currency that the author saw next to amounts"`
 }
 
-// TransitionFromPhone changes a record's status, starting from the one that the author saw.
-func TransitionFromPhone(ctx context.Context, v *Services, action PhoneAction, in *PhoneTransitionInput) error {
+// Transition changes a record's status, starting from the one that the author saw.
+func Transition(ctx context.Context, v *site.Services, action Action, in *PhoneTransitionInput) error {
 	state, kind, err := loadPhoneRecord(v, action)
 	if err != nil {
 		return err
 	}
-	field := StateField(kind)
+	field := site.StateField(kind)
 	if !slices.Contains(v.Presenter(state.Kind).PhoneFields, field) {
 		return ErrNotOnPhone()
 	}
@@ -187,7 +191,7 @@ func TransitionFromPhone(ctx context.Context, v *Services, action PhoneAction, i
 	} else if needed {
 		in.With[record.FieldCurrency] = in.Currency
 	}
-	seen, err := ParseEditIDs(in.Seen)
+	seen, err := site.ParseEditIDs(in.Seen)
 	if err != nil {
 		return err
 	}
@@ -197,7 +201,7 @@ func TransitionFromPhone(ctx context.Context, v *Services, action PhoneAction, i
 	// The leader decides a transition after the edits that it names, and a tentative action may fill a field that the status requires.
 	downloaded := seen[0]
 	sawCurrentStatus := slices.Contains(seen, state.Origin(field).Edit)
-	seen = withOwnActions(v, state.ID, seen, func(row *record.Change) bool {
+	seen = withOwnActions(v, action, state.ID, seen, func(row *record.Change) bool {
 		if !sawCurrentStatus && (row.Result == record.Parked || row.Commit == 0) && leadsOnPhone(v, row.Edit, downloaded, in.From) {
 			return true
 		}
@@ -207,37 +211,36 @@ func TransitionFromPhone(ctx context.Context, v *Services, action PhoneAction, i
 		}
 		return (isReplaced || row.Field == field || row.Commit == 0) && slices.Contains(state.SeenIn(row.Field), row.Edit)
 	})
-	request := MutationRequest{Op: string(record.OpTransition), Field: field, From: in.From, To: in.To, With: in.With, Sight: in.Sight}
+	request := site.MutationRequest{Op: string(record.OpTransition), Field: field, From: in.From, To: in.To, With: in.With, Sight: in.Sight}
 	for _, edit := range seen {
 		request.Seen = append(request.Seen, edit.String())
 	}
-	offline := *v
+	offline := v.Desk
 	for name := range in.With {
-		offline.Desk = desk.WithEarlierField(offline.Desk, kind, name)
+		offline = desk.WithEarlierField(offline, kind, name)
 	}
-	offline.Kinds = offline.Desk.Kinds()
 	if state.Text(field) != in.From {
-		offline.Desk, state = offline.Desk.AssumingStatus(state, field, in.From)
+		offline, state = offline.AssumingStatus(state, field, in.From)
 	}
-	_, err = EditWith(ctx, &offline, state, desk.Intent{Record: state.ID}, []MutationRequest{request})
+	_, err = site.EditWith(ctx, v.WithDesk(offline), state, desk.Intent{Record: state.ID}, []site.MutationRequest{request})
 	return err
 }
 
 // leadsOnPhone reports whether an edit changed the status to the given one, starting from the same download. The phone then showed that
 // status, although the node may never have.
-func leadsOnPhone(v *Services, id, downloaded record.EditID, status string) bool {
+func leadsOnPhone(v *site.Services, id, downloaded record.EditID, status string) bool {
 	edit, _ := v.Store.Edit(id) // without it, the next step is a conflict of its own
 	return edit != nil && slices.ContainsFunc(edit.Mutations, func(m record.Mutation) bool {
 		return m.Op == record.OpTransition && m.Value.AsText() == status && slices.Contains(m.Seen, downloaded)
 	})
 }
 
-// UnappliedPhoneDecisions returns the actor's tentative and parked changes of status from a phone that precede an action on their record.
-func UnappliedPhoneDecisions(ctx context.Context, v *Services, action PhoneAction) (ids []record.EditID, err error) {
+// UnappliedDecisions returns the actor's tentative and parked changes of status from a phone that precede an action on their record.
+func UnappliedDecisions(ctx context.Context, v *site.Services, action Action) (ids []record.EditID, err error) {
 	edits := slices.Clone(v.Store.PendingOf(action.Record)) // first, so that one which is parked in between is found
-	open, err := OpenActions(ctx, v)
-	for _, parked := range open {
-		edits = append(edits, parked.edits()...)
+	open, err := v.Parked().Open(ctx)
+	for _, other := range open {
+		edits = append(edits, other.Edits()...)
 	}
 	for _, e := range slices.Backward(edits) {
 		if e.ID.HoldsClientActions() && !e.Time.Time().After(action.At) && desk.ChoosesStatus(e, v.Actor.Person, action.Record) {
@@ -248,7 +251,7 @@ func UnappliedPhoneDecisions(ctx context.Context, v *Services, action PhoneActio
 }
 
 // loadPhoneRecord returns an action's record and its kind. It fails if the record is missing or hidden from the phone.
-func loadPhoneRecord(v *Services, action PhoneAction) (*record.State, *record.Kind, error) {
+func loadPhoneRecord(v *site.Services, action Action) (*record.State, *record.Kind, error) {
 	const op = "api.phoneAction"
 	state, err := v.Desk.Find(op, action.Record)
 	if err != nil {
@@ -258,7 +261,7 @@ func loadPhoneRecord(v *Services, action PhoneAction) (*record.State, *record.Ki
 	if !known {
 		return nil, nil, ErrNotOnPhone()
 	}
-	return state, kind, CheckReadable(v, op, state)
+	return state, kind, site.CheckReadable(v, op, state)
 }
 
 // ErrNotOnPhone is the error for a route or a field that the phone app may not use.

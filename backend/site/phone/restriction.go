@@ -1,4 +1,4 @@
-package site
+package phone
 
 import (
 	"context"
@@ -13,15 +13,16 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/site"
 )
 
-// RefuseRestrictedAction returns the refusal of a phone's action that has failed with desk.Restricted. Only a member may learn the team's
+// RefuseRestricted returns the refusal of a phone's action that has failed with desk.Restricted. Only a member may learn the team's
 // name, so an outsider cannot pass their work on. The team is told of it instead, if the record was not restricted from the start.
-func RefuseRestrictedAction(ctx context.Context, v *Services, op string, id record.ID, cause error) error {
-	if withheld := (*WithheldRecord)(nil); errors.As(cause, &withheld) {
-		id, _ = ParseID(withheld.View.ID)
+func RefuseRestricted(ctx context.Context, v *site.Services, op string, id record.ID, cause error) error {
+	if withheld := (*site.WithheldRecord)(nil); errors.As(cause, &withheld) {
+		id, _ = site.ParseID(withheld.View.ID)
 	}
-	records := v.all().Desk.Records()
+	records := v.Unfiltered().Desk.Records()
 	state := records.Get(id)
 	message := i18n.T(
 		"api.phoneRestricted",
@@ -29,14 +30,14 @@ func RefuseRestrictedAction(ctx context.Context, v *Services, op string, id reco
 	)
 	switch {
 	case state == nil || state.IsPlaceholder() || state.IsInTransit() || !state.Space.IsRestricted():
-	case identity.IsMember(v.all().Desk.Views(), v.Actor.Person, state.Space.Team()):
+	case identity.IsMember(v.Unfiltered().Desk.Views(), v.Actor.Person, state.Space.Team()):
 		message = i18n.T(
 			"api.phoneRestrictedToOwnTeam",
 			"This record is restricted and is not available on this phone. Enter your work on a desktop, or pass it on to your team {{.team}}.",
 			"team", v.Ref(state.Space.Team()).Title,
 		)
 	case state.Origin(record.FieldRestrictedTo).Edit != state.Created.Edit && takesNotes(v, state):
-		if err := tellOfRefusedWork(ctx, v.all(), records, state, v.Actor.Person); err != nil {
+		if err := tellOfRefusedWork(ctx, v.Unfiltered(), records, state, v.Actor.Person); err != nil {
 			return err
 		}
 		message = i18n.T(
@@ -47,7 +48,7 @@ func RefuseRestrictedAction(ctx context.Context, v *Services, op string, id reco
 	return fault.New(desk.Restricted, op, message)
 }
 
-func takesNotes(v *Services, state *record.State) bool {
+func takesNotes(v *site.Services, state *record.State) bool {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if known {
 		_, known = kind.Field(trait.FieldNotes)
@@ -56,7 +57,7 @@ func takesNotes(v *Services, state *record.State) bool {
 }
 
 // tellOfRefusedWork adds one note for each person, which mentions the team's members and holds nothing that the phone has sent.
-func tellOfRefusedWork(ctx context.Context, all *Services, records *desk.RecordCache, state *record.State, person record.ID) error {
+func tellOfRefusedWork(ctx context.Context, all *site.Services, records *desk.RecordCache, state *record.State, person record.ID) error {
 	text := all.Desk.Locale().Text(i18n.T(
 		"api.phoneWorkRefused",
 		"{{.name}} worked on this record on a phone. That work was not applied, because the record has been restricted. Ask them what they found.",

@@ -1,4 +1,4 @@
-package site
+package phone
 
 import (
 	"context"
@@ -10,14 +10,15 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/site"
 )
 
 // CodeUploadIncomplete tells a phone to upload an action's file and then to repeat the action.
 const CodeUploadIncomplete fault.Code = "upload_incomplete"
 
 const (
-	// PhoneFileBytesMax limits the files that a phone uploads, and the pictures that are scaled down for it.
-	PhoneFileBytesMax = 64 << 20
+	// FileBytesMax limits the files that a phone uploads, and the pictures that are scaled down for it.
+	FileBytesMax = 64 << 20
 	// SmallPictureBytes is the size up to which a picture is sent unchanged.
 	SmallPictureBytes = 256 << 10
 )
@@ -30,32 +31,48 @@ type PhoneFile struct {
 	SHA256 string `json:"sha256" minLength:"64" doc:"the hexadecimal hash of the content"`
 }
 
-// PhoneUploadID returns the key of an action's upload. It depends on the person, so that nobody can write to a colleague's upload.
-func PhoneUploadID(v *Services, action record.ID) record.ID {
-	return uuid.NewSHA1(v.Actor.Person, action[:])
+// Uploads receives the files of one person's actions.
+type Uploads struct {
+	Files  Files
+	Person record.ID
 }
 
-// CheckPhoneFileSize refuses a file that is too large for the phone app.
-func CheckPhoneFileSize(size int64) error {
-	if size <= PhoneFileBytesMax {
+// Files receives files in chunks. site.Files documents its methods.
+type Files interface {
+	CheckDiskSpace(size int64) error
+	UploadedBytes(item record.ID) int64
+	AppendUpload(ctx context.Context, item record.ID, offset int64, chunk []byte) (int64, error)
+	FinishUpload(ctx context.Context, item record.ID, size int64, want record.Hash) (record.Hash, error)
+	AbandonUpload(item record.ID) error
+}
+
+// UploadsOf returns the uploads of the actor of v.
+func UploadsOf(v *site.Services) Uploads { return Uploads{v.Files, v.Actor.Person} }
+
+// key returns the key of an action's upload. It depends on the person, so that nobody can write to a colleague's upload.
+func (u Uploads) key(action record.ID) record.ID { return uuid.NewSHA1(u.Person, action[:]) }
+
+// CheckFileSize refuses a file that is too large for the phone app.
+func CheckFileSize(size int64) error {
+	if size <= FileBytesMax {
 		return nil
 	}
 	return fault.New(fault.Invalid, "api.phoneFile", i18n.T(
 		"api.phoneFileTooLarge", "The phone app supports files of up to {{.max}} MiB. Use a computer for this file.",
-		"max", PhoneFileBytesMax>>20,
+		"max", FileBytesMax>>20,
 	))
 }
 
-// AttachFromPhone attaches an action's file to its record, under the action's id. signer and signed are set for a signature. It fails with
+// Attach attaches an action's file to its record, under the action's id. signer and signed are set for a signature. It fails with
 // CodeUploadIncomplete if the file may be attached but has not arrived yet.
-func AttachFromPhone(ctx context.Context, v *Services, action PhoneAction, file PhoneFile, signer, signed string) error {
+func Attach(ctx context.Context, v *site.Services, action Action, file PhoneFile, signer, signed string) error {
 	const op = "api.attachFromPhone"
-	upload := PhoneUploadID(v, action.ID)
-	f := (&UploadRequest{Name: file.Name, Size: file.Size, Media: file.Media}).ToFile(action.ID)
+	upload := UploadsOf(v).key(action.ID)
+	f := (&site.UploadRequest{Name: file.Name, Size: file.Size, Media: file.Media}).ToFile(action.ID)
 	f.Signer, f.Signed = strings.TrimSpace(signer), signed
-	want, err := ParseContentHash(op, file.SHA256)
+	want, err := site.ParseContentHash(op, file.SHA256)
 	if err == nil {
-		err = CheckPhoneFileSize(f.Size)
+		err = CheckFileSize(f.Size)
 	}
 	if err == nil {
 		_, _, err = loadPhoneRecord(v, action)
@@ -86,16 +103,16 @@ type PhoneUploadInputBody struct {
 	Data   []byte `json:"data" doc:"at most 256 KiB, base64" maxLength:"349528"`
 }
 
-// UploadFromPhone stores a chunk if it continues an action's file, and returns the number of bytes received so far.
-func UploadFromPhone(ctx context.Context, r *ReadContext, recordID string, chunk *PhoneUploadInputBody) (PhoneUpload, error) {
+// UploadChunk stores a chunk if it continues an action's file, and returns the number of bytes received so far.
+func UploadChunk(ctx context.Context, u Uploads, recordID string, chunk *PhoneUploadInputBody) (PhoneUpload, error) {
 	const op = "api.phoneUpload"
-	action, err := ParseID(recordID)
+	action, err := site.ParseID(recordID)
 	if err != nil {
 		return PhoneUpload{}, err
 	}
-	id := PhoneUploadID(r.Services, action)
-	received := r.Files.UploadedBytes(id)
-	if err := CheckPhoneFileSize(chunk.Size); err != nil || len(chunk.Data) == 0 || chunk.Offset != received {
+	id := u.key(action)
+	received := u.Files.UploadedBytes(id)
+	if err := CheckFileSize(chunk.Size); err != nil || len(chunk.Data) == 0 || chunk.Offset != received {
 		return PhoneUpload{received}, err
 	}
 	if received+int64(len(chunk.Data)) > chunk.Size {
@@ -103,11 +120,60 @@ func UploadFromPhone(ctx context.Context, r *ReadContext, recordID string, chunk
 			fault.Invalid, op, i18n.T("api.phoneUploadTooLong", "The upload is larger than the file's stated size. Attach the file again."),
 		)
 	}
-	if err := r.Files.CheckDiskSpace(chunk.Size - received); err != nil {
+	if err := u.Files.CheckDiskSpace(chunk.Size - received); err != nil {
 		return PhoneUpload{}, err
 	}
-	if received, err = r.Files.AppendUpload(ctx, id, chunk.Offset, chunk.Data); fault.Is(err, fault.Conflict) {
+	if received, err = u.Files.AppendUpload(ctx, id, chunk.Offset, chunk.Data); fault.Is(err, fault.Conflict) {
 		err = nil // a repetition of this request has stored the chunk meanwhile
 	}
 	return PhoneUpload{received}, err
+}
+
+// PhonePhoto is one of several files of an action.
+type PhonePhoto struct {
+	ID string `json:"id" format:"uuid" doc:"the id of its upload"`
+	PhoneFile
+}
+
+// abandonPhotos deletes what was uploaded of some photos.
+func (u Uploads) abandonPhotos(photos []PhonePhoto) (err error) {
+	for _, photo := range photos {
+		if id, invalid := site.ParseID(photo.ID); invalid == nil {
+			err = errors.Join(err, u.Files.AbandonUpload(u.key(id)))
+		}
+	}
+	return err
+}
+
+// ReceivePhotos stores uploaded photos and returns their entries for the field of attachments. It fails with CodeUploadIncomplete, and
+// keeps all uploads, until the last one has arrived.
+func (u Uploads) ReceivePhotos(ctx context.Context, photos []PhonePhoto) (entries []record.Value, err error) {
+	const op = "api.receivePhotos"
+	uploads := make([]record.ID, len(photos))
+	for i, photo := range photos {
+		id, err := site.ParseID(photo.ID)
+		if err == nil {
+			err = CheckFileSize(photo.Size)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if uploads[i] = u.key(id); u.Files.UploadedBytes(uploads[i]) < photo.Size {
+			return nil, fault.New(CodeUploadIncomplete, op, i18n.T(
+				"api.phonePhotoMissing", "The photo “{{.name}}” has not been uploaded completely. Try again.", "name", photo.Name,
+			))
+		}
+	}
+	for i, photo := range photos {
+		f := (&site.UploadRequest{Name: photo.Name, Size: photo.Size, Media: photo.Media}).ToFile(record.ID{})
+		want, err := site.ParseContentHash(op, photo.SHA256)
+		if err == nil {
+			f.Blob, err = u.Files.FinishUpload(ctx, uploads[i], f.Size, want)
+		}
+		if err != nil {
+			return nil, err
+		}
+		entries = append(entries, f.Value())
+	}
+	return entries, nil
 }

@@ -164,3 +164,15 @@ func (t *Tracker) expire(now time.Time) {
 		maps.DeleteFunc(state.viewers, func(_ record.DeviceID, viewer *viewerState) bool { return now.Sub(viewer.seen) >= viewerTimeout })
 	}
 }
+
+// Announcer tells other devices which records are open on this one. Nothing is stored.
+type Announcer interface {
+	// Announce publishes a person's activity on a record and returns the people who have it open elsewhere.
+	Announce(state *record.State, person record.ID, signal Signal) []Person
+}
+
+// Person is a person who has a record open on another device.
+type Person struct {
+	ID     record.ID
+	Writes bool
+}

@@ -1,6 +1,7 @@
-package site
+package print
 
 import (
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
+	"holdfast/backend/site"
 )
 
 // Pictures beyond these limits are listed by name instead of being printed.
@@ -20,20 +22,20 @@ const (
 	pdfPictureBytesMax = 25 << 20
 )
 
-// PDFFiles prints the attachments of a record's PDF, each picture at most once.
-type PDFFiles struct {
-	services  *Services
+// Attachments prints the attachments of a record's PDF, each picture at most once.
+type Attachments struct {
+	printer   *Printer
 	document  *pdf.Document
-	localizer Localizer
+	localizer site.Localizer
 	Files     []attachment.File
 	printed   map[record.ID]bool
 }
 
-// NewPDFFiles collects the attachments of the records. The files of internal notes are included only if notes is true.
-func NewPDFFiles(v *Services, p *pdf.Document, records []*record.State, localizer Localizer, notes bool) *PDFFiles {
-	f := &PDFFiles{services: v, document: p, localizer: localizer, printed: map[record.ID]bool{}}
+// Attachments collects the attachments of the records. The files of internal notes are included only if notes is true.
+func (v *Printer) Attachments(p *pdf.Document, records []*record.State, localizer site.Localizer, notes bool) *Attachments {
+	f := &Attachments{printer: v, document: p, localizer: localizer, printed: map[record.ID]bool{}}
 	for _, state := range records {
-		state = withoutEarlierVersions(v, state)
+		state = v.WithoutEarlierVersions(state)
 		if own := v.Presenter(state.Kind).PDFFiles; own != nil {
 			f.Files = append(f.Files, own(state)...)
 		} else if notes {
@@ -46,22 +48,22 @@ func NewPDFFiles(v *Services, p *pdf.Document, records []*record.State, localize
 }
 
 // PrintPictures prints those of the wanted files that are pictures and have not been printed yet.
-func (f *PDFFiles) PrintPictures(wanted []EntryFile) {
+func (f *Attachments) PrintPictures(wanted []site.EntryFile) {
 	var pictures []pdf.Picture
 	for _, file := range f.Files {
-		isWanted := slices.ContainsFunc(wanted, func(other EntryFile) bool { return other.Item == file.ID.String() })
+		isWanted := slices.ContainsFunc(wanted, func(other site.EntryFile) bool { return other.Item == file.ID.String() })
 		if isWanted && f.claim(&file) {
-			pictures = append(pictures, f.services.Picture(&file, file.Name, f.localizer))
+			pictures = append(pictures, f.printer.Picture(&file, file.Name, f.localizer))
 		}
 	}
 	f.document.Pictures(pictures)
 }
 
 // IsPrinted reports whether a file has been printed as a picture.
-func (f *PDFFiles) IsPrinted(file record.ID) bool { return f.printed[file] }
+func (f *Attachments) IsPrinted(file record.ID) bool { return f.printed[file] }
 
 // claim reports whether a file is a picture that may still be printed, and if so counts it as printed.
-func (f *PDFFiles) claim(file *attachment.File) bool {
+func (f *Attachments) claim(file *attachment.File) bool {
 	if !attachment.IsSafeImage(file.Media) || file.Size > pdfPictureBytesMax || f.printed[file.ID] || len(f.printed) >= pdfPicturesMax {
 		return false
 	}
@@ -70,16 +72,16 @@ func (f *PDFFiles) claim(file *attachment.File) bool {
 }
 
 // PrintText prints a Markdown text with its pictures in their places. One that is not among f.Files is only named.
-func (f *PDFFiles) PrintText(text string) { f.printMarkdown(text, true) }
+func (f *Attachments) PrintText(text string) { f.printMarkdown(text, true) }
 
 var attachmentHolder = regexp.MustCompile(`/records/([0-9a-f-]{36})/attachments/`)
 
 // PrintProcedure prints the Markdown of a runbook or plan. It also shows pictures of other records, if every agent can read those. breaks
 // keeps single line breaks.
-func (f *PDFFiles) PrintProcedure(text string, breaks bool) {
+func (f *Attachments) PrintProcedure(text string, breaks bool) {
 	for _, match := range attachmentHolder.FindAllStringSubmatch(text, pdfPicturesMax) {
 		id, _ := uuid.Parse(match[1]) // an invalid id names no record
-		holder := f.services.Desk.Records().Get(id)
+		holder := f.printer.Desk.Records().Get(id)
 		if holder != nil && holder.Space == record.Organisation && holder.RestrictedTo() == (record.ID{}) {
 			f.Files = append(f.Files, entryfile.Of(holder).WithoutNotes()...)
 		}
@@ -87,11 +89,11 @@ func (f *PDFFiles) PrintProcedure(text string, breaks bool) {
 	f.printMarkdown(text, breaks)
 }
 
-func (f *PDFFiles) printMarkdown(text string, breaks bool) {
+func (f *Attachments) printMarkdown(text string, breaks bool) {
 	f.document.MarkdownWithPictures(text, breaks, func(address string) *pdf.Picture {
 		for _, file := range f.Files {
 			if strings.HasSuffix(address, "/attachments/"+file.ID.String()+"/content") && f.claim(&file) {
-				picture := f.services.Picture(&file, file.Name, f.localizer)
+				picture := f.printer.Picture(&file, file.Name, f.localizer)
 				return &picture
 			}
 		}
@@ -101,16 +103,28 @@ func (f *PDFFiles) printMarkdown(text string, breaks bool) {
 
 // PrintRemaining lists the files that have not been printed yet under a heading, if there are any. With showsPictures, those that are
 // pictures are shown instead of being named.
-func (f *PDFFiles) PrintRemaining(showsPictures bool) {
+func (f *Attachments) PrintRemaining(showsPictures bool) {
 	if len(f.printed) < len(f.Files) {
 		f.document.Heading(f.localizer.Text(i18n.T("api.attachments", "Attachments")))
 	}
 	if showsPictures {
-		f.PrintPictures(EntryFiles(f.Files))
+		f.PrintPictures(site.EntryFiles(f.Files))
 	}
 	for _, file := range f.Files {
 		if !f.printed[file.ID] {
 			f.document.Note(file.Name)
 		}
 	}
+}
+
+// Picture loads an attached image for a PDF. If the file is not on this device, it returns only a caption that says so.
+func (v *Printer) Picture(file *attachment.File, caption string, localizer site.Localizer) pdf.Picture {
+	content, err := v.Files.Open(file.Blob)
+	if err == nil {
+		defer content.Close()
+		if all, err := io.ReadAll(content); err == nil {
+			return pdf.Picture{Content: all, Caption: caption}
+		}
+	}
+	return pdf.Picture{Caption: localizer.Text(i18n.T("api.pictureMissing", "{{.caption}} (not on this device)", "caption", caption))}
 }

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
-	"holdfast/backend/site"
+	"holdfast/backend/site/parked"
 )
 
 // parkedCounts holds the number of parked actions of each record, for the lists.
@@ -34,12 +34,12 @@ func (c *parkedCounts) recordIDs() []record.ID {
 
 // recount counts all parked actions again. There are few, because each waits for a person.
 func (c *parkedCounts) recount(ctx context.Context) error {
-	edits, err := site.AllParked(ctx, c.store)
+	edits, err := parked.All(ctx, c.store)
 	if err != nil {
 		return err
 	}
 	count := map[record.ID]int{}
-	for _, action := range site.GroupParked(edits) {
+	for _, action := range parked.Group(edits) {
 		for _, id := range action.Records() {
 			count[id]++
 		}

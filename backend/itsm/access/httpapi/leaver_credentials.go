@@ -4,7 +4,6 @@ import (
 	"context"
 
 	accessservice "holdfast/backend/itsm/access/service"
-	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
 
@@ -15,6 +14,6 @@ type settleCredentialInput struct {
 	}
 }
 
-func settleLeaverCredential(ctx context.Context, r *site.ReadContext, in *settleCredentialInput) (web.None, error) {
-	return web.None{}, accessservice.SettleLeaverCredential(ctx, r, in.ID, in.Body.Decision == "adopt")
+func settleLeaverCredential(ctx context.Context, r *web.Request, in *settleCredentialInput) (web.None, error) {
+	return web.None{}, accessservice.SettleLeaverCredential(ctx, r.ReadContext, r.Parts.Cluster, in.ID, in.Body.Decision == "adopt")
 }

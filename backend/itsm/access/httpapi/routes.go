@@ -36,7 +36,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.Handle(
 		router, http.MethodPost, "/leaver-credentials/{id}", "settle-leaver-credential",
-		"Adopt or revoke a credential that an inactive person issued", web.WithReadContext(s, settleLeaverCredential),
+		"Adopt or revoke a credential that an inactive person issued", web.WithReadContext(s.WithParts(), settleLeaverCredential),
 	)
 	web.Handle(
 		router, http.MethodGet, "/phones", "list-phones", "List the paired phones",

@@ -20,7 +20,7 @@ import (
 	"holdfast/backend/itsm/directory/directorytest"
 	"holdfast/backend/itsm/mail/mailtest"
 	"holdfast/backend/remote/graph/graphtest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 func addManager(t *testing.T, p *apptest.App) string {
@@ -30,15 +30,15 @@ func addManager(t *testing.T, p *apptest.App) string {
 }
 
 // reviewOf returns a connection's entry in the automation review.
-func reviewOf(t *testing.T, p *apptest.App, id string) site.ReviewedAutomation {
+func reviewOf(t *testing.T, p *apptest.App, id string) configedit.ReviewedAutomation {
 	t.Helper()
-	return waittest.For(t, "the connection's review", func() (site.ReviewedAutomation, bool) {
-		for _, item := range apptest.Get[site.AutomationReview](t, p, "/config/automation-review").Items {
+	return waittest.For(t, "the connection's review", func() (configedit.ReviewedAutomation, bool) {
+		for _, item := range apptest.Get[configedit.AutomationReview](t, p, "/config/automation-review").Items {
 			if item.Record != nil && item.Record.ID == id {
 				return item, true
 			}
 		}
-		return site.ReviewedAutomation{}, false
+		return configedit.ReviewedAutomation{}, false
 	})
 }
 

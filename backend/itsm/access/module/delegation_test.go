@@ -6,14 +6,14 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/connection/connectiontest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // draftRoles saves the original roles with one replacement in the draft.
 func draftRoles(t *testing.T, p *apptest.App, original, from, to string) {
 	t.Helper()
 	text := strings.Replace(original, from, to, 1)
-	edited, err := p.Services().Config.Edit(t.Context(), "roles.yaml", text, p.DraftCommit(t, "roles.yaml"))
+	edited, err := p.Parts().Config.Edit(t.Context(), "roles.yaml", text, p.DraftCommit(t, "roles.yaml"))
 	if err != nil || len(edited.Problems) > 0 || text == original {
 		t.Fatalf("replacing %s: %v, %+v", from, err, edited.Problems)
 	}
@@ -38,7 +38,7 @@ func TestAManagerCannotPublishPermissionsThatTheyLack(t *testing.T) {
 	publish := func(publisher *apptest.App, from, to string) {
 		t.Helper()
 		draftRoles(t, p, roles.Text, from, to)
-		if got := apptest.Post[site.Publication](t, publisher, "/config/publish", message); got.State != "published" {
+		if got := apptest.Post[configedit.Publication](t, publisher, "/config/publish", message); got.State != "published" {
 			t.Fatalf("replacing %s with %s: %s", from, to, got.State)
 		}
 	}

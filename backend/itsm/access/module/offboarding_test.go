@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestImportedLeaverGetsAChecklist(t *testing.T) {
@@ -12,7 +12,7 @@ func TestImportedLeaverGetsAChecklist(t *testing.T) {
 	const list = "Kind,Name,E-mail,Active\nPerson,Carl,carl@n.example,"
 	p.Import(t, list+"yes")
 	id := p.PlanImport(t, list+"no").ID
-	p.ReplanImport(t, id, site.ImportCorrections{Answers: map[string]string{"inactive": "leave"}})
+	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"inactive": "leave"}})
 	p.RunImport(t, id)
 	p.WaitForText(t, "/tickets", "Leaver: Carl")
 }

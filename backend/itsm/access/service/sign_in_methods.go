@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/itsm/connection"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // SetupLink lets its holder add one sign-in method for a person. It is shown only once.
@@ -140,8 +141,13 @@ func ListLeaverCredentials(_ context.Context, r *site.ReadContext, in *LeaverCre
 	return list, nil
 }
 
+// DeviceRevoker revokes a device.
+type DeviceRevoker interface {
+	Revoke(ctx context.Context, id string, request operations.RevokeDeviceRequest) error
+}
+
 // SettleLeaverCredential adopts or revokes a listed credential. The desk checks the caller's authority.
-func SettleLeaverCredential(ctx context.Context, r *site.ReadContext, key string, adopt bool) error {
+func SettleLeaverCredential(ctx context.Context, r *site.ReadContext, devices DeviceRevoker, key string, adopt bool) error {
 	for _, c := range FindLeaverCredentials(r.Cache, r.AsOf) {
 		switch {
 		case c.Key() != key:
@@ -149,7 +155,7 @@ func SettleLeaverCredential(ctx context.Context, r *site.ReadContext, key string
 			return c.Adopt(ctx, r.Desk, r.Actor)
 		case c.RevokesDevice():
 			why := r.Desk.LocaleFor(r.Cache.Get(c.Issuer)).Text(i18n.T("integration.inviterLeft", "The person who gave access has left."))
-			return r.Sync.Revoke(ctx, record.DeviceID(c.Holder.ID).String(), site.RevokeDeviceRequest{Why: why, As: identity.Left})
+			return devices.Revoke(ctx, record.DeviceID(c.Holder.ID).String(), operations.RevokeDeviceRequest{Why: why, As: identity.Left})
 		default:
 			return c.Revoke(ctx, r.Desk, r.Actor)
 		}

@@ -6,6 +6,7 @@ import (
 	assetservice "holdfast/backend/itsm/asset/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // PhoneBookingInput is the input of the action "book-part", whose record is the visit.
@@ -15,7 +16,7 @@ type PhoneBookingInput struct {
 }
 
 // bookPartFromPhone changes a consumable's stock and the visit's parts together.
-func bookPartFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneBookingInput) error {
+func bookPartFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneBookingInput) error {
 	usedFor, err := ticketservice.LoadVisit(ctx, v, action.Record)
 	if err != nil {
 		return err
@@ -24,7 +25,7 @@ func bookPartFromPhone(ctx context.Context, v *site.Services, action site.PhoneA
 }
 
 func linkAssetFromPhone(
-	ctx context.Context, v *site.Services, action site.PhoneAction, in *assetservice.PhoneAssetLinkInput,
+	ctx context.Context, v *site.Services, action phone.Action, in *assetservice.PhoneAssetLinkInput,
 ) error {
 	job, err := ticketservice.LoadJob(ctx, v, action.Record.String())
 	if err != nil {

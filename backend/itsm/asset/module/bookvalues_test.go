@@ -29,7 +29,7 @@ func TestANewUsefulLifeLeavesEarlierDepreciationAlone(t *testing.T) {
 	id := p.Create(t, "asset", laptop)
 	p.Settle(t)
 	const file, books = "finance/books.yaml", "currency: EUR\nwritten_off: {computer: 48}\n"
-	if _, err := p.Services().Config.Edit(t.Context(), file, books, p.DraftCommit(t, file)); err != nil {
+	if _, err := p.Parts().Config.Edit(t.Context(), file, books, p.DraftCommit(t, file)); err != nil {
 		t.Fatal(err)
 	}
 	apptest.AssertContains(t, p.Body(t, "/config/removals"), "from 36 to 48 months", id)

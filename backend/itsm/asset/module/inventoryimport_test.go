@@ -13,9 +13,9 @@ import (
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/exchange/inventory"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/site"
 )
 
 // expectAssets compares the number of assets, and fields of some of them by name.
@@ -101,7 +101,7 @@ func TestInventoriesOfComputersSwitchesAndPrintersAreImported(t *testing.T) {
 
 func TestPlaceholdersAndSharedTagsBlockNoDevice(t *testing.T) {
 	p := apptest.New(t)
-	report := func(name, serial, tag string) *site.ImportPlan {
+	report := func(name, serial, tag string) *imports.ImportPlan {
 		const file = `{"deviceid": "a", "content": {"hardware": {"name": %q}, "bios": {"ssn": %q, "assettag": %q}}}`
 		return p.ImportDetected(t, fmt.Sprintf(file, name, serial, tag)).Plan
 	}

@@ -10,6 +10,7 @@ import (
 	"holdfast/app/apptest"
 	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
@@ -24,19 +25,19 @@ func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
 	p.Set(t, contested, "location", "Workshop") // after the phone's last sync
 	desktop, round := p.Create(t, "stocktake", apptest.Fields{"location": "Hall"}), uuid.NewString()
 	p.Clock.Advance(time.Minute)
-	phone := p.OnPhone(p.Actor().Person.String())
+	handset := p.OnPhone(p.Actor().Person.String())
 	for _, action := range []apptest.PhoneAction{
-		phone.Do(t, "stocktake-start", round, apptest.Fields{"place": "hall"}),
-		phone.Do(t, "stocktake-scan", here, apptest.Fields{"round": round}),
-		phone.Do(t, "stocktake-scan", misplaced, apptest.Fields{"round": round}),
-		phone.Do(t, "asset-location", misplaced, apptest.Fields{"from": "Store", "to": "Hall"}),
-		phone.Do(t, "asset-location", contested, apptest.Fields{"from": "Store", "to": "Attic"}),
-		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "a-4"}), // an asset that the phone did not hold
-		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-8"}),
-		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-9"}),
-		phone.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-8", "misread": true}),
+		handset.Do(t, "stocktake-start", round, apptest.Fields{"place": "hall"}),
+		handset.Do(t, "stocktake-scan", here, apptest.Fields{"round": round}),
+		handset.Do(t, "stocktake-scan", misplaced, apptest.Fields{"round": round}),
+		handset.Do(t, "asset-location", misplaced, apptest.Fields{"from": "Store", "to": "Hall"}),
+		handset.Do(t, "asset-location", contested, apptest.Fields{"from": "Store", "to": "Attic"}),
+		handset.Do(t, "stocktake-code", round, apptest.Fields{"code": "a-4"}), // an asset that the phone did not hold
+		handset.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-8"}),
+		handset.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-9"}),
+		handset.Do(t, "stocktake-code", round, apptest.Fields{"code": "X-8", "misread": true}),
 	} {
-		if result := phone.Send(t, action); result.State != site.PhoneCommitted {
+		if result := handset.Send(t, action); result.State != phone.Committed {
 			t.Errorf("repeated, %+v is %+v", action, result)
 		}
 	}
@@ -51,22 +52,22 @@ func TestPhoneScansJoinTheDesktopsStocktake(t *testing.T) {
 			t.Errorf("the location has %d concurrent values, want %d", len(values), want)
 		}
 	}
-	for _, listed := range apptest.PhoneData[assetservice.PhoneAssetList](t, phone, "assets").Assets {
+	for _, listed := range apptest.PhoneData[assetservice.PhoneAssetList](t, handset, "assets").Assets {
 		if shown := len(listed.Conflicts) == 1 && listed.Conflicts[0].Name == "location"; shown != (listed.ID == contested) {
 			t.Errorf("the phone shows the conflicts %+v for %s", listed.Conflicts, listed.Title)
 		}
 	}
-	open := apptest.PhoneData[assetservice.PhoneStocktakes](t, phone, "stocktakes").Stocktakes
+	open := apptest.PhoneData[assetservice.PhoneStocktakes](t, handset, "stocktakes").Stocktakes
 	if len(open) != 1 || len(open[0].Seen) != 3 {
 		t.Errorf("the phone shows %+v", open)
 	}
-	blank := phone.NewAction("stocktake-code", round, apptest.Fields{"code": " \n"})
-	phone.AssertRefused(t, blank.Path(), blank, "Enter a code")
+	blank := handset.NewAction("stocktake-code", round, apptest.Fields{"code": " \n"})
+	handset.AssertRefused(t, blank.Path(), blank, "Enter a code")
 
 	for _, id := range []string{desktop, round} {
-		phone.Send(t, phone.Do(t, "transition", id, apptest.Fields{"from": "going_on", "to": "finished"}))
+		handset.Send(t, handset.Do(t, "transition", id, apptest.Fields{"from": "going_on", "to": "finished"}))
 	}
-	if open = apptest.PhoneData[assetservice.PhoneStocktakes](t, phone, "stocktakes").Stocktakes; len(open) != 0 {
+	if open = apptest.PhoneData[assetservice.PhoneStocktakes](t, handset, "stocktakes").Stocktakes; len(open) != 0 {
 		t.Errorf("a completed stocktake stays on the phone: %+v", open)
 	}
 }

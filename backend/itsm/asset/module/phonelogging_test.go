@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	assetservice "holdfast/backend/itsm/asset/service"
-	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // loggingSite is a node, and the phone of the technician Tom.
@@ -53,21 +53,23 @@ func ticketInput(t *testing.T, phone *apptest.Phone, code string, fields apptest
 }
 
 // sendWithPhotos sends an action with photos, as the app does, and then repeats it.
-func sendWithPhotos(t *testing.T, phone *apptest.Phone, action apptest.PhoneAction, contents ...string) {
+func sendWithPhotos(t *testing.T, handset *apptest.Phone, action apptest.PhoneAction, contents ...string) {
 	t.Helper()
-	var photos []site.PhonePhoto
+	var photos []phone.PhonePhoto
 	for _, content := range contents {
-		photos = append(photos, site.PhonePhoto{ID: uuid.NewString(), PhoneFile: apptest.PhoneFile("a.jpg", "image/jpeg", []byte(content))})
+		photos = append(
+			photos, phone.PhonePhoto{ID: uuid.NewString(), PhoneFile: apptest.PhoneFile("a.jpg", "image/jpeg", []byte(content))},
+		)
 	}
 	action.Input.(apptest.Fields)["photos"] = photos
 	for i, photo := range photos {
-		phone.AssertRefused(t, action.Path(), action, `"upload_incomplete"`)
+		handset.AssertRefused(t, action.Path(), action, `"upload_incomplete"`)
 		upload := action
 		upload.ID = photo.ID
-		phone.Upload(t, upload, []byte(contents[i]))
+		handset.Upload(t, upload, []byte(contents[i]))
 	}
 	for range 2 {
-		if result := phone.Send(t, action); result.State != site.PhoneCommitted {
+		if result := handset.Send(t, action); result.State != phone.Committed {
 			t.Fatalf("the action is %+v", result)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -37,14 +38,14 @@ func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 		!strings.Contains(plan.Errors[0].Reason.String(), "“A-9” in the column Tag matches no asset") {
 		t.Errorf("the list of moves would do %+v", plan)
 	}
-	want := site.ImportWarning{Cause: "unreadable", Column: "Location", Count: 1, Line: 4, Sample: "#REF!"}
-	if !slices.ContainsFunc(plan.Warnings, func(w site.ImportWarning) bool { return reflect.DeepEqual(w, want) }) {
+	want := imports.ImportWarning{Cause: "unreadable", Column: "Location", Count: 1, Line: 4, Sample: "#REF!"}
+	if !slices.ContainsFunc(plan.Warnings, func(w imports.ImportWarning) bool { return reflect.DeepEqual(w, want) }) {
 		t.Errorf("the warnings are %+v", plan.Warnings)
 	}
 	expectAssets(t, p, 6, map[string]map[string]string{
 		"nb-1": {"location": "Berlin", "user": "Tom Baker", "serial": "SN111A"}, "nb-2": {"location": "Desk"}, "nb-3": {"location": "Lyon"},
 	})
-	p.ImportTable(t, "", moves, site.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
+	p.ImportTable(t, "", moves, imports.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
 	expectAssets(t, p, 6, map[string]map[string]string{"nb-2": {"location": "Berlin"}})
 	p.CommitEdit(t, assetNamed(t, p, "nb-2").ID.String(), map[string]any{"op": "set", "field": "location", "value": "Desk"})
 	if plan := p.ImportDetected(t, moves).Plan; plan.Change > 0 {
@@ -82,7 +83,7 @@ func TestAnUncertainKindIsAskedFor(t *testing.T) {
 	if len(questions) != 1 || questions[0].About != "kind" || questions[0].Answer != "" || open.Result != nil {
 		t.Fatalf("it asks %+v and did %+v", questions, open.Result)
 	}
-	answer := site.ImportCorrections{Answers: map[string]string{"kind": "location"}}
+	answer := imports.ImportCorrections{Answers: map[string]string{"kind": "location"}}
 	if created := p.ReplanImport(t, open.ID, answer).Plan.Create; !maps.Equal(created, map[string]int{"location": 1}) {
 		t.Errorf("after the answer it creates %v", created)
 	}

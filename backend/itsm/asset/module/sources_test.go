@@ -8,9 +8,9 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/asset"
 	assetservice "holdfast/backend/itsm/asset/service"
-	"holdfast/backend/site"
 )
 
 func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetservice.DataQualityIssue {
@@ -24,7 +24,7 @@ func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetservi
 func TestRepeatedImportsFromSeveralSourcesApplyOnlyNewValues(t *testing.T) {
 	p := apptest.New(t)
 	files := []string{readTestdata(t, "snipe-it.csv"), readTestdata(t, "glpi-computers.csv"), readTestdata(t, "glpi-inventory.json")}
-	importFile := func(file string) *site.ImportPlan { return p.ImportDetected(t, file).Plan }
+	importFile := func(file string) *imports.ImportPlan { return p.ImportDetected(t, file).Plan }
 	assertReimportChangesNothing := func() {
 		t.Helper()
 		for i, file := range files {
@@ -103,7 +103,7 @@ func TestUpdateListsKeepStatusAndUserOfAssetsInAgreement(t *testing.T) {
 			t.Errorf("%q again gives %+v", file, plan)
 		}
 	}
-	p.ImportTable(t, "", files[4], site.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
+	p.ImportTable(t, "", files[4], imports.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
 	stocked, used := map[string]string{"status": "In stock", "user": ""}, map[string]string{"status": "In use", "user": "Tom Baker"}
 	expectAssets(t, p, 5, map[string]map[string]string{"nb-1": stocked, "nb-2": used, "nb-4": used, "nb-5": stocked})
 }

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // assetLabel returns an asset's label. Its code is the first of these that exists: asset tag, number, serial number, id.
@@ -44,7 +45,7 @@ const maxLabels = 5000
 // accepts 1 to maxLabels assets.
 func LabelsPDF(ctx context.Context, v *site.Services, in *LabelsInput, title string, localizer site.Localizer) (*pdf.Document, error) {
 	const op = "api.assetLabels"
-	sheet := site.LabelSheet(in.Sheet)
+	sheet := print.LabelSheet(in.Sheet)
 	if places := sheet.Across * sheet.Down; in.First > places {
 		return nil, fault.New(
 			fault.Invalid, op,

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // moveReversal takes back a location update: it replaces the values of the edits in seen with location, which may be empty.
@@ -81,7 +82,7 @@ func locationsAfterUndo(r *site.ReadContext, round *record.State, scanned []reco
 }
 
 // undoScanIntent removes an asset from a round and reverses its move, in one edit. Otherwise, it would be missing at its new location.
-func undoScanIntent(v *site.Services, state, round *record.State) (desk.Intent, error) {
+func undoScanIntent(v *site.Services, action phone.Action, state, round *record.State) (desk.Intent, error) {
 	intent := sightingIntent(state.ID, round.ID)
 	intent.Mutations[0].Op = record.OpRemove
 	reversal := findMoveReversal(v, state, round)
@@ -92,7 +93,7 @@ func undoScanIntent(v *site.Services, state, round *record.State) (desk.Intent, 
 	if reversal.location != "" {
 		location = reversal.location
 	}
-	moveBack, err := site.PhoneSet(v, state, asset.FieldLocation, location, site.SeenValue{Seen: reversal.seen})
+	moveBack, err := phone.SetMutation(v, action, state, asset.FieldLocation, location, phone.SeenValue{Seen: reversal.seen})
 	intent.Mutations = append(intent.Mutations, moveBack)
 	return intent, err
 }

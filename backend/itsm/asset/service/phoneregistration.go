@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // registrationFields are what a person who stands before an asset can tell about it, in form order.
@@ -51,12 +52,12 @@ func registrationForm(v *site.Services, kind *record.Kind) (fields []site.FormFi
 
 // PhoneRegistrationInput is the input of the action "register-asset".
 type PhoneRegistrationInput struct {
-	site.PhoneCreationInput
+	phone.PhoneCreationInput
 	Code string `json:"code" doc:"the label, as scanned or typed; it becomes the asset tag"`
 }
 
 // RegisterAssetFromPhone creates an asset with the code as its tag. If an asset has the code by now, the input is added to that one.
-func RegisterAssetFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneRegistrationInput) error {
+func RegisterAssetFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneRegistrationInput) error {
 	const op = "api.registerAssetFromPhone"
 	code := stocktake.CleanCode(in.Code)
 	if code == "" || len([]rune(code)) > stocktake.MaxCodeLength {
@@ -69,20 +70,20 @@ func RegisterAssetFromPhone(ctx context.Context, v *site.Services, action site.P
 			offered = append(offered, field.Name)
 		}
 	}
-	v, c, err := site.ParsePhoneCreation(v, action, asset.Asset, offered, &in.PhoneCreationInput)
+	v, c, err := phone.ParseCreation(v, action, asset.Asset, offered, &in.PhoneCreationInput)
 	if err != nil {
 		return err
 	}
 	found := findAssetByCode(v, code)
 	if found == (record.ID{}) {
 		c.Fields[asset.FieldTag] = record.Text(code)
-		return site.CreateFromPhone(ctx, v, c, in.Photos)
+		return phone.Create(ctx, v, c, in.Photos)
 	}
 	existing, err := v.Desk.Find(op, found)
 	if err != nil {
 		return err
 	}
-	if isSaved, err := site.RedirectAction(ctx, v, existing); isSaved || err != nil {
+	if isSaved, err := phone.Redirect(ctx, v, action, existing); isSaved || err != nil {
 		return err
 	}
 	return addRepeatedRegistration(ctx, v, existing, c, in.Photos)
@@ -91,7 +92,7 @@ func RegisterAssetFromPhone(ctx context.Context, v *site.Services, action site.P
 // addRepeatedRegistration attaches the photos to an asset, and lists the values that differ in a note. Its author had not seen the asset's
 // own values, so they stay.
 func addRepeatedRegistration(
-	ctx context.Context, v *site.Services, existing *record.State, c desk.Creation, photos []site.PhonePhoto,
+	ctx context.Context, v *site.Services, existing *record.State, c desk.Creation, photos []phone.PhonePhoto,
 ) error {
 	kind, _ := v.Kinds.Kind(asset.Asset)
 	lines := []string{v.Desk.Locale().Text(i18n.T(
@@ -113,7 +114,7 @@ func addRepeatedRegistration(
 	if _, err := v.Desk.EditDrafts(v.Actor, intent); err != nil { // before the photos are asked for
 		return err
 	}
-	files, err := site.ReceivePhotos(ctx, v, photos)
+	files, err := phone.UploadsOf(v).ReceivePhotos(ctx, photos)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // maxPhoneStocktakes limits the open stock-takes that a phone stores.
@@ -134,7 +135,7 @@ func sortedIDTexts(ids iter.Seq[record.ID]) []string {
 }
 
 // StartRound creates a round at the person's site. It joins other people's rounds at the same location by the usual rule.
-func StartRound(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneRoundStart) error {
+func StartRound(ctx context.Context, v *site.Services, action phone.Action, in *PhoneRoundStart) error {
 	_, err := v.Desk.Create(ctx, v.Actor, desk.Creation{
 		ID: action.Record, Kind: stocktake.Round,
 		Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(strings.TrimSpace(in.Place))},
@@ -143,7 +144,7 @@ func StartRound(ctx context.Context, v *site.Services, action site.PhoneAction, 
 }
 
 // RecordSighting saves or undoes a scan. Like a laptop's offline scan, it counts even if the stock-take has been completed since.
-func RecordSighting(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneSighting) error {
+func RecordSighting(ctx context.Context, v *site.Services, action phone.Action, in *PhoneSighting) error {
 	r := v.NewReadContext()
 	round, err := r.Find(ctx, stocktake.Round, in.Round)
 	if err != nil {
@@ -155,7 +156,7 @@ func RecordSighting(ctx context.Context, v *site.Services, action site.PhoneActi
 	}
 	intent := sightingIntent(action.Record, round.ID)
 	if in.Undo {
-		if intent, err = undoScanIntent(v, state, round); err != nil {
+		if intent, err = undoScanIntent(v, action, state, round); err != nil {
 			return err
 		}
 	}
@@ -164,7 +165,7 @@ func RecordSighting(ctx context.Context, v *site.Services, action site.PhoneActi
 }
 
 // RecordUnknownCode adds or removes a code. If it belongs to an asset that the phone does not hold, reading the stock-take resolves it.
-func RecordUnknownCode(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneUnknownCode) error {
+func RecordUnknownCode(ctx context.Context, v *site.Services, action phone.Action, in *PhoneUnknownCode) error {
 	code := stocktake.CleanCode(in.Code)
 	if code == "" || len([]rune(code)) > stocktake.MaxCodeLength {
 		return fault.New(fault.Invalid, "api.recordUnknownCode", InvalidScanMessage)
@@ -182,18 +183,18 @@ func RecordUnknownCode(ctx context.Context, v *site.Services, action site.PhoneA
 
 // CorrectLocation sets an asset's location. The phone's list has no edit ids, so the value that it showed decides whether a colleague has
 // moved the asset meanwhile, which is a sync conflict.
-func CorrectLocation(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneLocationUpdate) error {
+func CorrectLocation(ctx context.Context, v *site.Services, action phone.Action, in *PhoneLocationUpdate) error {
 	state, err := v.NewReadContext().Find(ctx, asset.Asset, action.Record.String())
 	if err != nil || state.Text(asset.FieldLocation) == in.To {
 		return err
 	}
-	saw := site.SeenValue{Value: in.From, Seen: []string{state.Created.Edit.String()}}
+	saw := phone.SeenValue{Value: in.From, Seen: []string{state.Created.Edit.String()}}
 	for _, current := range state.Fields[asset.FieldLocation].Values {
 		if current.Value.AsText() == in.From {
 			saw.Seen = append(saw.Seen, current.Edit.String())
 		}
 	}
-	mutation, err := site.PhoneSet(v, state, asset.FieldLocation, in.To, saw)
+	mutation, err := phone.SetMutation(v, action, state, asset.FieldLocation, in.To, saw)
 	if err == nil {
 		_, err = v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: state.ID, Mutations: []record.Mutation{mutation}})
 	}

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // PhoneNewRecords holds the forms of the tickets and assets that a person may create.
@@ -48,7 +49,7 @@ func BuildPhoneNewRecords(ctx context.Context, v *site.Services) (PhoneNewRecord
 
 // PhoneTicketInput is the input of the action "log-ticket".
 type PhoneTicketInput struct {
-	site.PhoneCreationInput
+	phone.PhoneCreationInput
 	Kind  string `json:"kind" enum:"incident,request"`
 	Code  string `json:"code,omitempty" doc:"the label of its asset, as scanned or typed"`
 	Asset string `json:"asset,omitempty" doc:"the asset that the phone showed for the code"`
@@ -56,7 +57,7 @@ type PhoneTicketInput struct {
 
 // LogTicketFromPhone creates a ticket that is linked to the scanned asset. If there is none, the description says so, in the same
 // words for an unknown and a restricted asset.
-func LogTicketFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneTicketInput) error {
+func LogTicketFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneTicketInput) error {
 	v, c, err := ticketservice.ParsePhoneTicket(v, action, in.Kind, &in.PhoneCreationInput)
 	if err != nil {
 		return err
@@ -79,7 +80,7 @@ func LogTicketFromPhone(ctx context.Context, v *site.Services, action site.Phone
 			site.JoinNonEmpty("\n\n", c.Fields[trait.FieldDescription].AsText(), markdown.Escape(v.Desk.Locale().Text(problem))),
 		)
 	}
-	return site.CreateFromPhone(ctx, v, c, in.Photos)
+	return phone.Create(ctx, v, c, in.Photos)
 }
 
 // findArchivedAsset returns the newest archived asset that has a code, or the zero id. No list holds them, so it reads each one.

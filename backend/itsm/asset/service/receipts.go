@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/supply"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // receiptTable returns a table of the assets on a receipt, sorted by name. Assets that are not on this device are left out.
@@ -72,7 +73,7 @@ func PrintReceipt(v *site.Services, p *pdf.Document, state *record.State, locali
 	p.Markdown(localizer.Text(confirmed), false)
 	signed := slices.DeleteFunc(attachment.Of(state), func(f attachment.File) bool { return f.Signer == "" })
 	for _, file := range signed {
-		p.Signature(v.Picture(&file, file.Signer+", "+localizer.DateTime(file.Origin.When().Time()), localizer))
+		p.Signature(print.For(v).Picture(&file, file.Signer+", "+localizer.DateTime(file.Origin.When().Time()), localizer))
 	}
 	if len(signed) == 0 {
 		p.SignHere(person)

@@ -10,6 +10,9 @@ import (
 	"holdfast/backend/core/waittest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
+	"holdfast/backend/site/conflict"
+	"holdfast/backend/site/parked"
 )
 
 func TestAnApproverCountsAsWhoeverInventedAndAppointedThem(t *testing.T) {
@@ -66,8 +69,8 @@ func TestAnApproverCountsAsWhoeverInventedAndAppointedThem(t *testing.T) {
 				apptest.Post[any](t, first, vote, yes)
 			}
 			ana.Settle(t)
-			items := apptest.Get[site.AutomationReview](t, ana, "/config/automation-review").Items
-			at := slices.IndexFunc(items, func(item site.ReviewedAutomation) bool { return item.Label == "Olga" && item.NeedsReview })
+			items := apptest.Get[configedit.AutomationReview](t, ana, "/config/automation-review").Items
+			at := slices.IndexFunc(items, func(item configedit.ReviewedAutomation) bool { return item.Label == "Olga" && item.NeedsReview })
 			if at >= 0 != (author == mia) {
 				t.Fatalf("the review lists %+v", items)
 			}
@@ -105,8 +108,8 @@ func TestAnApproverWhoMayNotEditSettlesOnlyTheirOwnRefusedVote(t *testing.T) {
 				ana.Settle(t)
 				ben.CatchUpWith(t, ana)
 			}
-			cards := func(of *apptest.App) []site.ParkedEdit {
-				return apptest.Get[struct{ Parked []site.ParkedEdit }](t, of, "/conflicts").Parked
+			cards := func(of *apptest.App) []conflict.ParkedEdit {
+				return apptest.Get[struct{ Parked []conflict.ParkedEdit }](t, of, "/conflicts").Parked
 			}
 			sync()
 			role("add", "service-manager")
@@ -135,13 +138,13 @@ func TestAnApproverWhoMayNotEditSettlesOnlyTheirOwnRefusedVote(t *testing.T) {
 			if len(own) != 1 || !own[0].Options.Keep || len(own[0].Proposed) != 1 {
 				t.Fatalf("Ben has the cards %+v", own)
 			}
-			parked, _ := site.AllParked(t.Context(), ana.Services().Store)
+			unapplied, _ := parked.All(t.Context(), ana.Services().Store)
 			other := ana.Actor()
 			other.Person = uuid.MustParse(olga)
-			if _, err := ana.Desk().DismissDrafts(other, site.GroupParked(parked)[0].AllEdits()); err == nil {
+			if _, err := ana.Desk().DismissDrafts(other, parked.Group(unapplied)[0].AllEdits()); err == nil {
 				t.Error("Olga may dismiss Ben's vote")
 			}
-			key := apptest.Get[site.AutomationReview](t, ana, "/config/automation-review").Items[0].Key
+			key := apptest.Get[configedit.AutomationReview](t, ana, "/config/automation-review").Items[0].Key
 			apptest.Post[any](t, ana, "/config/automation-review", apptest.Fields{"key": key})
 			sync()
 			if way == "vote again" {

@@ -15,6 +15,7 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 const tokenForm = `label: Request a token
@@ -33,7 +34,7 @@ func waitForDelays(t *testing.T, p *apptest.App, want map[string]int) {
 	t.Helper()
 	waittest.Equal(t, "the delayed work", fmt.Sprint(want), func() string {
 		got := map[string]int{}
-		for _, delay := range apptest.Get[site.Delays](t, p, "/sync/delays").Delays {
+		for _, delay := range apptest.Get[operations.Delays](t, p, "/sync/delays").Delays {
 			if _, wanted := want[delay.Key]; wanted && delay.Count != nil {
 				got[delay.Key] = *delay.Count
 			}
@@ -45,7 +46,7 @@ func waitForDelays(t *testing.T, p *apptest.App, want map[string]int) {
 // spareLaptopCapability returns what a device says about admitting spare laptops.
 func spareLaptopCapability(t *testing.T, p *apptest.App) string {
 	t.Helper()
-	all := apptest.Get[site.Delays](t, p, "/sync/delays").Capabilities
+	all := apptest.Get[operations.Delays](t, p, "/sync/delays").Capabilities
 	return all[slices.IndexFunc(all, func(c site.Capability) bool { return c.Key == "spare_laptops" })].Sentence.String()
 }
 
@@ -97,7 +98,8 @@ func TestLaptopsApproveARequestAndReportWhatIsDelayedWithoutANode(t *testing.T) 
 		t.Errorf("unsent are the update %+v and the reply %v", update, reply)
 	}
 	waitForDelays(t, ben, map[string]int{"approvals": 1, "fulfilment": 1, "major_updates": 1, "status_entries": 1})
-	if delays := apptest.Get[site.Delays](t, ben, "/sync/delays").Delays; *delays[0].Count == 0 || delays[len(delays)-1].Count == nil {
+	delays := apptest.Get[operations.Delays](t, ben, "/sync/delays").Delays
+	if *delays[0].Count == 0 || delays[len(delays)-1].Count == nil {
 		t.Errorf("the delays do not begin with waiting items and end with a count of zero: %+v", delays)
 	}
 

@@ -11,6 +11,7 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 func approvalsOn(t *testing.T, phone *apptest.Phone) []catalogservice.PhoneApproval {
@@ -56,15 +57,15 @@ func TestAPhonesVoteCountsOnlyForWhatItShowed(t *testing.T) {
 
 	ana.Set(t, id, "end", start.Add(5*time.Hour))
 	ana.Settle(t)
-	sendTwice(t, bens, outdated, site.PhoneParked, 0)
+	sendTwice(t, bens, outdated, phone.Parked, 0)
 	apptest.AssertContains(t, ana.Body(t, "/records/"+id), "edited before this vote arrived")
 
 	ana.Clock.Advance(time.Minute)
 	lateRejection := voteOffline(t, cems, false)
-	sendTwice(t, bens, voteOffline(t, bens, true), site.PhoneCommitted, 1)
+	sendTwice(t, bens, voteOffline(t, bens, true), phone.Committed, 1)
 	ana.WaitForStatus(t, id, "scheduled")
 	apptest.AssertOmits(t, ana.Body(t, "/records/"+id), "edited before this vote arrived")
-	sendTwice(t, cems, lateRejection, site.PhoneParked, 1)
+	sendTwice(t, cems, lateRejection, phone.Parked, 1)
 	apptest.AssertContains(t, ana.Body(t, "/records/"+id), "decided before this vote arrived", "My view")
 }
 
@@ -72,7 +73,7 @@ func TestAPhoneDecidesRequestsButGetsNoRestrictedOne(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.AllowSelfApproval(t) // she is asked both as the owner and for Finance
 	team := ana.CreateTeam(t, "Workshop", ana, ben)
-	service, phone := createLiveService(t, ana, "Computers", team), ana.OnPhone(ana.Actor().Person.String())
+	service, handset := createLiveService(t, ana, "Computers", team), ana.OnPhone(ana.Actor().Person.String())
 	order := func(fields apptest.Fields) string {
 		defer ana.Settle(t)
 		return apptest.Post[ticketservice.TicketView](t, ana.As(ben.Actor().Person.String()), "/forms/laptop/request", apptest.Fields{
@@ -84,17 +85,17 @@ func TestAPhoneDecidesRequestsButGetsNoRestrictedOne(t *testing.T) {
 	if all := apptest.Get[site.PendingApprovals](t, ana, "/approvals").Records; len(all) != 2 {
 		t.Fatalf("the desktop has %+v", all)
 	}
-	rejection, shown := voteOffline(t, phone, false), approvalsOn(t, phone)[0]
+	rejection, shown := voteOffline(t, handset, false), approvalsOn(t, handset)[0]
 	apptest.AssertContains(t, fmt.Sprint(shown.Requester, shown.Cost, shown.Texts), "Ben", "one-off", "Model")
-	withoutReason := phone.NewAction("vote", rejected, catalogservice.PhoneVote{Seen: shown.Seen})
-	phone.AssertRefused(t, withoutReason.Path(), withoutReason, "Enter a reason")
-	sendTwice(t, phone, rejection, site.PhoneCommitted, 1)
+	withoutReason := handset.NewAction("vote", rejected, catalogservice.PhoneVote{Seen: shown.Seen})
+	handset.AssertRefused(t, withoutReason.Path(), withoutReason, "Enter a reason")
+	sendTwice(t, handset, rejection, phone.Committed, 1)
 	ana.WaitForStatus(t, rejected, "rejected")
 
 	overdue := order(apptest.Fields{})
 	ana.Clock.AdvanceDays(30)
-	sendTwice(t, phone, voteOffline(t, phone, true), site.PhoneCommitted, 1) // she decides alone, which the leader records as a vote
-	if notes := ana.Record(t, overdue).Fields["notes"].Items; len(notes) != 1 || len(approvalsOn(t, phone)) > 0 {
+	sendTwice(t, handset, voteOffline(t, handset, true), phone.Committed, 1) // she decides alone, which the leader records as a vote
+	if notes := ana.Record(t, overdue).Fields["notes"].Items; len(notes) != 1 || len(approvalsOn(t, handset)) > 0 {
 		t.Errorf("want the request approved with the comment as a note, got %+v", notes)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/desktest"
-	"holdfast/backend/site"
 )
 
 // requestDesk is a site at which Eva reports to Max, who has no role. The service asks for the manager's approval.
@@ -21,7 +21,7 @@ type requestDesk struct {
 func newRequestDesk(t *testing.T) requestDesk {
 	p := requestDesk{App: apptest.New(t)}
 	p.agent = p.As(p.Create(t, "person", apptest.Fields{"title": "Ben", "roles": []string{"technician"}}))
-	p.ImportTable(t, "person", "Name,Email,Manager\nMax,max@k.example,\nEva,eva@k.example,Max\n", site.ImportCorrections{})
+	p.ImportTable(t, "person", "Name,Email,Manager\nMax,max@k.example,\nEva,eva@k.example,Max\n", imports.ImportCorrections{})
 	p.team, p.service = p.CreateTeam(t, "Desk"), p.CreateLiveService(t, "Licences")
 	p.Set(t, p.service, "request_approval", "manager")
 	p.Settle(t)

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // SeenApproval identifies what an approver was shown.
@@ -40,7 +41,7 @@ func seenApproval(v *site.Services, state *record.State, view *site.ApprovalView
 }
 
 // VoteFromPhone saves a vote that may have been cast days ago. A deadline that has passed since then does not make it decide alone.
-func VoteFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneVote) error {
+func VoteFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneVote) error {
 	state, err := v.NewReadContext().FindAny(ctx, action.Record.String())
 	if err != nil {
 		return err

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/backend/site"
 )
 
 const yearEndBlackout = "label: Year end\nblackout: true\ntimes: [{from: 2026-12-18, to: 2027-01-03}]\n"
@@ -64,7 +64,7 @@ func TestLaterBlackoutAppliesToOfflineMovesApprovalsAndScheduledChanges(t *testi
 	ana.Publish(t)
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	if parked := apptest.Get[site.RecordDetail](t, ben, "/records/"+moved).Parked; len(parked) != 1 {
+	if parked := apptest.Get[api.RecordDetail](t, ben, "/records/"+moved).Parked; len(parked) != 1 {
 		t.Fatalf("the offline move was not held back: %+v", parked)
 	}
 	ana.AssertRefused(t, "/records/"+awaiting+"/vote", apptest.Fields{"approve": true}, "Year end")

@@ -11,17 +11,20 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/release"
 	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // createChange creates a change of a service that starts in 30 hours and has every field that its approval requires. more overrides
@@ -109,7 +112,7 @@ func TestOverdueApprovalIsEscalated(t *testing.T) {
 		"op": "add", "field": "assets", "value": ana.Create(t, "asset", map[string]any{"name": "pbx", "class": "server"}),
 	})
 	ana.WaitForStatus(t, id, "authorize")
-	if since := apptest.Get[site.RecordDetail](t, ana, "/records/"+id).SinceDecided; len(since) != 1 || since[0].Now != "pbx" {
+	if since := apptest.Get[api.RecordDetail](t, ana, "/records/"+id).SinceDecided; len(since) != 1 || since[0].Now != "pbx" {
 		t.Errorf("as the difference it shows %+v", since)
 	}
 }
@@ -149,7 +152,7 @@ func TestAReplacedRiskIsExplainedWhoeverGaveIt(t *testing.T) {
 	expectReplacedRisks(t, p, createChange(t, p, "normal", service, nil), "High")
 	expectReplacedRisks(t, p, createChange(t, p, "normal", service, apptest.Fields{"risk": "low"}), "High", "Low")
 
-	p.ImportTable(t, "change", "title,type,services,outage,risk\nImported,normal,Payroll,yes,low\n", site.ImportCorrections{})
+	p.ImportTable(t, "change", "title,type,services,outage,risk\nImported,normal,Payroll,yes,low\n", imports.ImportCorrections{})
 	p.Settle(t)
 	expectReplacedRisks(t, p, p.Services().Tables.For("change").FindByTitle("Imported")[0].String(), "High", "Low")
 
@@ -313,7 +316,7 @@ func TestStaleVoteIsParkedUntilItIsCastAgain(t *testing.T) {
 	ana.WaitCommitted(t)
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
-	parked := func() []site.ParkedEdit { return apptest.Get[site.RecordDetail](t, ben, "/records/"+id).Parked }
+	parked := func() []conflict.ParkedEdit { return apptest.Get[api.RecordDetail](t, ben, "/records/"+id).Parked }
 	if got := parked(); len(got) != 1 || len(got[0].Changed) != 1 || got[0].Changed[0].Now != "Other firmware" {
 		t.Fatalf("parked is %+v", got)
 	}
@@ -332,7 +335,7 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 	ana.Publish(t)
 	service := ana.Create(t, "service", map[string]any{"title": "Telephony"})
 	configurationCommit := func(p *apptest.App) string {
-		status, err := p.Services().Config.Status(t.Context())
+		status, err := p.Parts().Config.Status(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -351,7 +354,7 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 	cem.WaitForStatus(t, id, "authorize")
 	dora.WaitForStatus(t, id, "authorize")
 	waittest.Equal(t, "the number of votes that Dora sees", 1, func() int {
-		return apptest.Get[site.RecordDetail](t, dora, "/records/"+id).Approval.Groups[0].Yes
+		return apptest.Get[api.RecordDetail](t, dora, "/records/"+id).Approval.Groups[0].Yes
 	})
 	dora.ApprovePending(t)
 	ben.WaitForStatus(t, id, "scheduled")
@@ -362,7 +365,7 @@ func TestEmergencyCABApprovesOfflineAndReviewIsDueInFiveWorkingDays(t *testing.T
 
 	ana.GoOnline(t)
 	ben.WaitCommitted(t)
-	if detail := apptest.Get[site.RecordDetail](t, ben, "/records/"+id); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
+	if detail := apptest.Get[api.RecordDetail](t, ben, "/records/"+id); len(detail.Parked) > 0 || detail.Approval.Outcome != "approved" {
 		t.Errorf("the node comes to %+v, and parks %+v", detail.Approval, detail.Parked)
 	}
 	if due := apptest.Get[changeservice.DueReviews](t, ben, "/changes/reviews").Reviews; len(due) != 1 ||

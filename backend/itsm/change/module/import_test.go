@@ -7,7 +7,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // importUpdate imports one row that begins with the number and title of a record, and returns the reasons for refusing it.
@@ -15,7 +15,7 @@ func importUpdate(t *testing.T, p *apptest.App, id, headings, cells string) stri
 	t.Helper()
 	state := p.CommittedRecord(t, id)
 	table := fmt.Sprintf("Number,Title,%s\n%s,%s,%s\n", headings, state.Text(record.FieldNumber), state.Text(trait.FieldTitle), cells)
-	return fmt.Sprint(p.ImportTable(t, state.Kind, table, site.ImportCorrections{}).Plan.Errors)
+	return fmt.Sprint(p.ImportTable(t, state.Kind, table, imports.ImportCorrections{}).Plan.Errors)
 }
 
 func TestAnImportBypassesNeitherApprovalNorBlackout(t *testing.T) {
@@ -48,7 +48,7 @@ func TestAnImportBypassesNeitherApprovalNorBlackout(t *testing.T) {
 
 	const history = "Number,Title,Status,Start,End\nCHG0001,Old,%s,2026-12-22 10:00,2026-12-22 %s\n"
 	for _, row := range [][2]string{{"Scheduled", "11:00"}, {"Closed", "12:00"}, {"Closed", "13:00"}} {
-		plan := ana.ImportTable(t, "change", fmt.Sprintf(history, row[0], row[1]), site.ImportCorrections{}).Plan
+		plan := ana.ImportTable(t, "change", fmt.Sprintf(history, row[0], row[1]), imports.ImportCorrections{}).Plan
 		if plan.Failed > 0 || plan.Create["change"]+plan.Change != 1 {
 			t.Errorf("another tool's change %v gives %+v", row, plan)
 		}

@@ -3,9 +3,9 @@ package module_test
 import (
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/site"
 )
 
 func TestAVoteInAPredictedRoundDoesNotApproveAnUnseenEdit(t *testing.T) {
@@ -26,7 +26,7 @@ func TestAVoteInAPredictedRoundDoesNotApproveAnUnseenEdit(t *testing.T) {
 	cem.ApprovePending(t)
 	ana.GoOnline(t)
 	cem.WaitCommitted(t)
-	detail := apptest.Get[site.RecordDetail](t, cem, "/records/"+id)
+	detail := apptest.Get[api.RecordDetail](t, cem, "/records/"+id)
 	if status := cem.Record(t, id).Text("status"); status != "authorize" || len(detail.Parked) != 1 {
 		t.Fatalf("the change is in the status %s, and parked are %+v", status, detail.Parked)
 	}

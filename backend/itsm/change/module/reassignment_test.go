@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/site"
@@ -39,7 +40,7 @@ func TestAnApprovalWithoutAnApproverWarnsAndIsRoutedToANewOwner(t *testing.T) {
 	shows := func(holds func(*site.ApprovalView) bool) {
 		t.Helper()
 		waittest.For(t, "the expected approval", func() (any, bool) {
-			approval := apptest.Get[site.RecordDetail](t, p, "/records/"+id).Approval
+			approval := apptest.Get[api.RecordDetail](t, p, "/records/"+id).Approval
 			return approval, approval != nil && holds(approval)
 		})
 	}

@@ -2,6 +2,7 @@
 package httpapi
 
 import (
+	"context"
 	"net/http"
 
 	"holdfast/backend/format/atom"
@@ -56,7 +57,9 @@ func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodGet, "/continuity/now", "emergencies",
 		"List the ongoing continuity events and major incidents, and your part in them",
-		web.WithoutInput(s, continuityservice.ListEmergencies),
+		web.WithoutInput(s.WithParts(), func(_ context.Context, r *web.Request) (continuityservice.Emergencies, error) {
+			return continuityservice.ListEmergencies(r.ReadContext, r.Parts.EmergencyPack)
+		}),
 	)
 
 	web.Handle(
@@ -100,12 +103,12 @@ func register(router *web.Router, s *web.Server) {
 
 	web.Handle(
 		router, http.MethodGet, "/continuity/pack", "get-pack-order", "Get the emergency pack settings",
-		web.WithoutInput(s, continuityservice.GetPackSettings),
+		web.WithoutInput(s.WithParts(), getPackSettings),
 	)
 	web.Handle(
 		router, http.MethodPut, "/continuity/pack", "order-pack",
 		"Set the emergency pack's contents and the folder in which it is kept up to date",
-		web.WithReadContext(s, putPackSettings),
+		web.WithReadContext(s.WithParts(), putPackSettings),
 	)
 	web.HandleDownload(
 		router, "/continuity/pack/paper", "pack-paper", "Download the emergency pack as a PDF, which is never encrypted", site.MediaPDF,
@@ -113,7 +116,7 @@ func register(router *web.Router, s *web.Server) {
 	)
 	web.HandleDownload(
 		router, "/continuity/pack/page", "pack-page", "Download the emergency pack as a single HTML file", site.MediaHTML,
-		web.WithDocument(s, downloadPackHTML),
+		web.WithDocument(s.WithParts(), downloadPackHTML),
 	)
 
 	web.Handle(

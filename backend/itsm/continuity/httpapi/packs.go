@@ -11,10 +11,14 @@ import (
 	"holdfast/backend/web"
 )
 
+func getPackSettings(_ context.Context, r *web.Request) (continuityservice.PackSettings, error) {
+	return continuityservice.PackStatus(r.Parts.EmergencyPack), nil
+}
+
 func putPackSettings(
-	ctx context.Context, r *site.ReadContext, in *web.Body[continuityservice.PackSettings],
+	ctx context.Context, r *web.Request, in *web.Body[continuityservice.PackSettings],
 ) (continuityservice.PackSettings, error) {
-	return continuityservice.SavePackSettings(ctx, r, in.Body)
+	return continuityservice.SavePackSettings(ctx, r.ReadContext, r.Parts.EmergencyPack, in.Body)
 }
 
 // packInput requests a one-off pack. It does not affect the pack that is kept up to date.
@@ -33,12 +37,12 @@ func downloadPackPDF(ctx context.Context, r *site.ReadContext, in *packInput, lo
 }
 
 // downloadPackHTML renders a one-off emergency pack for a site and role as one HTML file. It is encrypted if this device's pack is.
-func downloadPackHTML(ctx context.Context, r *site.ReadContext, in *packInput, localizer site.Localizer) (*huma.StreamResponse, error) {
-	settings, err := r.EmergencyPack.State()
+func downloadPackHTML(ctx context.Context, r *web.Request, in *packInput, localizer site.Localizer) (*huma.StreamResponse, error) {
+	settings, err := r.Parts.EmergencyPack.State()
 	if err != nil {
 		return nil, err
 	}
 	settings.Site, settings.Role = in.Site, in.Role
-	files, err := continuityservice.RenderPack(ctx, r, settings, localizer)
+	files, err := continuityservice.RenderPack(ctx, r.ReadContext, settings, localizer)
 	return web.DownloadBytes(site.MediaHTML, emergencypack.HTMLName, files.HTML), err
 }

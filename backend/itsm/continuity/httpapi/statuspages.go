@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/format/htmldoc"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 	"holdfast/backend/web"
 )
 
@@ -18,7 +19,7 @@ import (
 func downloadStatusHTML(
 	_ context.Context, r *site.ReadContext, in *continuityservice.StatusInput, localizer site.Localizer,
 ) (*huma.StreamResponse, error) {
-	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
+	letter, err := print.For(r.Services).Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
 	if err != nil {
 		return nil, err
 	}

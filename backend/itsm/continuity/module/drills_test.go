@@ -256,7 +256,7 @@ func TestTheNodesClockEndsADrill(t *testing.T) {
 	}
 	ahead, behind := restart(o.ben, 45*time.Minute), restart(o.cem, -20*time.Minute)
 	for _, p := range []*apptest.App{ahead, behind} {
-		if err := p.Services().Scheduler.RunJob(t.Context(), "drill"); err != nil {
+		if err := p.Parts().Scheduler.RunJob(t.Context(), "drill"); err != nil {
 			t.Fatal(err)
 		}
 		if outageOf(p) != site.OutageDrill {

@@ -14,6 +14,7 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // responder is a laptop with the ticket and the major incident that its user works on.
@@ -55,7 +56,7 @@ func (o *outageOffice) connect(laptops ...*responder) {
 	for _, laptop := range laptops {
 		laptop.CatchUpWith(o.t, o.leader)
 		laptop.Settle(o.t)
-		if review := apptest.Get[site.ConflictReview](o.t, laptop.App, "/conflicts"); review.Total > len(review.DoubleWork) {
+		if review := apptest.Get[conflict.ConflictReview](o.t, laptop.App, "/conflicts"); review.Total > len(review.DoubleWork) {
 			o.t.Errorf("there are conflicts: %+v", review)
 		}
 	}
@@ -66,7 +67,7 @@ func (o *outageOffice) awaitDoubleWork(count int) {
 	o.t.Helper()
 	for _, device := range []*apptest.App{o.leader, o.ben.App, o.cem.App} {
 		waittest.Equal(o.t, "cases of double work", count, func() int {
-			return len(apptest.Get[site.ConflictReview](o.t, device, "/conflicts").DoubleWork)
+			return len(apptest.Get[conflict.ConflictReview](o.t, device, "/conflicts").DoubleWork)
 		})
 	}
 }

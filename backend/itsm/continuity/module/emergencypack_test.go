@@ -31,7 +31,7 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	apptest.Call[continuityservice.PackSettings](t, p, "PUT", "/continuity/pack", order)
 	fileAfter := func(days time.Duration, name string) string {
 		p.Clock.Advance(days * 24 * time.Hour)
-		p.Services().EmergencyPack.Refresh(t.Context())
+		p.Parts().EmergencyPack.Refresh(t.Context())
 		content, _ := os.ReadFile(filepath.Join(drive, name)) // a missing file reads as empty
 		return string(content)
 	}

@@ -10,20 +10,20 @@ import (
 
 	"holdfast/app/apptest"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 func TestOfflinePhoneActivationJoinsTheLaptopsEvent(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	plan := p.Create(t, "plan", apptest.Fields{"title": "Power cut"})
 	alert, servers := createPlanStep(t, p, plan, "Alert", 5, nil), createPlanStep(t, p, plan, "Servers", 5, nil)
-	phone := p.OnPhone(p.Actor().Person.String())
-	steps := apptest.PhoneData[continuityservice.PhonePlans](t, phone, "plans").Plans[0].Steps
+	handset := p.OnPhone(p.Actor().Person.String())
+	steps := apptest.PhoneData[continuityservice.PhonePlans](t, handset, "plans").Plans[0].Steps
 	start, own := p.Clock.Now(), uuid.NewString()
 	var outbox []apptest.PhoneAction
 	offline := func(name string, input apptest.Fields) string {
 		p.Clock.Advance(time.Minute)
-		outbox = append(outbox, phone.NewAction(name, own, input))
+		outbox = append(outbox, handset.NewAction(name, own, input))
 		p.Clock.Advance(time.Minute)
 		return outbox[len(outbox)-1].ID
 	}
@@ -38,7 +38,7 @@ func TestOfflinePhoneActivationJoinsTheLaptopsEvent(t *testing.T) {
 	offline("plan-step", apptest.Fields{"what": "noted", "text": "Power is back"})
 	p.Clock.Advance(time.Hour)
 	for _, action := range slices.Concat(outbox, outbox) {
-		if result := phone.Send(t, action); result.State != site.PhoneCommitted {
+		if result := handset.Send(t, action); result.State != phone.Committed {
 			t.Fatalf("%+v is %+v", action, result)
 		}
 	}
@@ -54,16 +54,16 @@ func TestOfflinePhoneActivationJoinsTheLaptopsEvent(t *testing.T) {
 	if view.Steps[0].Status != "begun" || view.Steps[1].Status != "left_out" {
 		t.Errorf("reopening must undo only what the phone showed: %+v", view.Steps)
 	}
-	events := apptest.PhoneData[continuityservice.PhoneEvents](t, phone, "events").Events
+	events := apptest.PhoneData[continuityservice.PhoneEvents](t, handset, "events").Events
 	if len(events) != 1 || len(events[0].Records) != 2 || len(events[0].Progress) != 2 {
 		t.Fatalf("want one event with two records and two entries that count: %+v", events)
 	}
-	phone.Do(t, "plan-step", events[0].Records[1], apptest.Fields{"step": servers, "what": "done"})
-	unknown := phone.NewAction("plan-step", own, apptest.Fields{"step": plan, "what": "done"})
-	phone.AssertRefused(t, unknown.Path(), unknown, "no such step")
+	handset.Do(t, "plan-step", events[0].Records[1], apptest.Fields{"step": servers, "what": "done"})
+	unknown := handset.NewAction("plan-step", own, apptest.Fields{"step": plan, "what": "done"})
+	handset.AssertRefused(t, unknown.Path(), unknown, "no such step")
 
-	before := phone.Body(t, "/phone/data/events") + phone.Body(t, "/phone/data/plans")
-	if p.Clock.Advance(time.Hour); phone.Body(t, "/phone/data/events")+phone.Body(t, "/phone/data/plans") != before {
+	before := handset.Body(t, "/phone/data/events") + handset.Body(t, "/phone/data/plans")
+	if p.Clock.Advance(time.Hour); handset.Body(t, "/phone/data/events")+handset.Body(t, "/phone/data/plans") != before {
 		t.Error("the data changes with the time alone")
 	}
 }

@@ -40,7 +40,7 @@ func TestAPlanSaysThatItsSourceRunbookWasRemoved(t *testing.T) {
 	p.Transition(t, approved, "in_force")
 	file, err := p.Services().Config.File(t.Context(), path, "")
 	if err == nil {
-		_, err = p.Services().Config.Edit(t.Context(), path, "", file.Commit)
+		_, err = p.Parts().Config.Edit(t.Context(), path, "", file.Commit)
 	}
 	if err != nil {
 		t.Fatal(err)

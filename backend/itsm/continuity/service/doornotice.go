@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // NoticeContact labels the blank on a door notice for the number to call.
@@ -37,7 +38,7 @@ func (p *packBuilder) addDoorNotice() {
 // StatusPDF returns the current and planned outages as a door notice in large type, and its name. A current outage has a blank for the
 // number to call, because the usual one may be affected.
 func StatusPDF(r *site.ReadContext, localizer site.Localizer) (string, *pdf.Document, error) {
-	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
+	letter, err := print.For(r.Services).Letterhead(localizer.Text(i18n.T("continuity.itStatus", "IT status")), "", localizer)
 	if err != nil {
 		return "", nil, err
 	}

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 	"holdfast/backend/itsm/continuity/major"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
+	"holdfast/backend/site/emergencypack"
 )
 
 // Emergencies lists the running events and major incidents, and the user's open continuity duties.
@@ -46,8 +46,8 @@ const exerciseReminderLead = 30 * 24 * time.Hour
 
 // ListEmergencies returns the running events and open major incidents, with the user's due exercises, a phone number to confirm, and
 // any trouble with the emergency pack.
-func ListEmergencies(_ context.Context, r *site.ReadContext) (Emergencies, error) {
-	view := Emergencies{Events: runningEvents(r), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: packStatus(r.Services).Trouble}
+func ListEmergencies(r *site.ReadContext, pack *emergencypack.Writer) (Emergencies, error) {
+	view := Emergencies{Events: runningEvents(r), Majors: []OpenMajor{}, Exercises: []DueExercise{}, Pack: PackStatus(pack).Trouble}
 	for _, state := range r.Cache.Find(major.Kind, map[string][]string{query.FacetPhase: {string(workflow.Open)}}) {
 		primary := Declarations(r.Cache, state)[0]
 		if primary.ID == state.ID || major.IsOngoing(state) && !major.IsOngoing(primary) {

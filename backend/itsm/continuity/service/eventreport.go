@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // eventLabels maps timeline entries and step statuses to their labels in a report.
@@ -38,7 +39,7 @@ func EventPDF(ctx context.Context, r *site.ReadContext, id string, localizer sit
 	if view.Real {
 		occasion = i18n.T("continuity.emergencyReport", "Emergency report")
 	}
-	letter, err := r.Letterhead(r.NumberOf(first)+" "+title, "", localizer)
+	letter, err := print.For(r.Services).Letterhead(r.NumberOf(first)+" "+title, "", localizer)
 	if err != nil {
 		return "", nil, err
 	}
@@ -55,7 +56,7 @@ func EventPDF(ctx context.Context, r *site.ReadContext, id string, localizer sit
 			p.Markdown(result, true)
 		}
 	}
-	if err := r.PrintTasks(p, first, localizer); err != nil {
+	if err := print.For(r.Services).Tasks(p, first, localizer); err != nil {
 		return "", nil, err
 	}
 	printSteps(p, &view, localizer)

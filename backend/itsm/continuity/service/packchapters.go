@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
 	"holdfast/backend/site/emergencypack"
+	"holdfast/backend/site/print"
 )
 
 // packBuilder assembles the chapters of an emergency pack.
@@ -216,7 +217,7 @@ func (p *packBuilder) writeText(d site.Document, state *record.State, text strin
 
 func (p *packBuilder) writeMarkdown(d site.Document, text string, breaks bool, owners ...*record.State) {
 	if sheets, isPDF := d.(*pdf.Document); isPDF {
-		site.NewPDFFiles(p.Services, sheets, owners, p.localizer, false).PrintProcedure(text, breaks)
+		print.For(p.Services).Attachments(sheets, owners, p.localizer, false).PrintProcedure(text, breaks)
 	} else {
 		d.Markdown(text, breaks)
 	}

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/scheduler"
-	"holdfast/backend/site"
+	"holdfast/backend/site/emergencypack"
 )
 
 // packInterval is short enough for a USB drive that is plugged in during a coffee break, and lets a starting device sync first.
@@ -19,7 +19,7 @@ func EmergencyPackJob() scheduler.Job {
 		Name: "emergency-pack", Label: i18n.T("jobs.emergencyPack", "Updating the emergency pack"),
 		On: scheduler.OnEveryDevice, Pause: packInterval,
 		Run: func(ctx context.Context, env *scheduler.Env) error {
-			pack := scheduler.State[site.Services](env).EmergencyPack
+			pack := scheduler.State[emergencypack.Writer](env)
 			pack.Refresh(ctx)
 			state, err := pack.State()
 			if err == nil && state.Folder != "" && !state.Trouble.IsZero() {

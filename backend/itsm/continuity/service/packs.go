@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
 	"holdfast/backend/site/emergencypack"
+	"holdfast/backend/site/print"
 )
 
 // PackSettings holds the settings and the status of this device's emergency pack.
@@ -25,18 +26,13 @@ type PackSettings struct {
 	Trouble    i18n.Text `json:"trouble,omitzero" readOnly:"true" doc:"why the pack is out of date"`
 }
 
-// packStatus returns the settings and status of this device's emergency pack. An error in reading them is reported in Trouble.
-func packStatus(v *site.Services) PackSettings {
-	settings, err := v.EmergencyPack.State()
+// PackStatus returns the settings and status of this device's emergency pack. An error in reading them is reported in Trouble.
+func PackStatus(pack *emergencypack.Writer) PackSettings {
+	settings, err := pack.State()
 	if err != nil {
 		settings.Trouble = fault.MessageOf(err)
 	}
 	return PackSettings{Order: settings.Order, Encrypted: settings.Lock != nil, Written: settings.Written, Trouble: settings.Trouble}
-}
-
-// GetPackSettings returns the settings and status of this device's emergency pack, the continuity plans' offline PDF and HTML copy.
-func GetPackSettings(_ context.Context, r *site.ReadContext) (PackSettings, error) {
-	return packStatus(r.Services), nil
 }
 
 // validatePackSettings checks that the site and the emergency role in the settings exist, where they are set.
@@ -68,7 +64,9 @@ func RenderPack(
 	ctx context.Context, r *site.ReadContext, settings emergencypack.State, localizer site.Localizer,
 ) (emergencypack.Files, error) {
 	r = r.WithoutRestricted().NewReadContext() // whoever finds the pack can read it
-	letter, err := r.Letterhead(localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), settings.Site, localizer)
+	letter, err := print.For(r.Services).Letterhead(
+		localizer.Text(i18n.T("continuity.emergencyPack", "Emergency pack")), settings.Site, localizer,
+	)
 	if err := cmp.Or(err, validatePackSettings(ctx, r, settings.Order)); err != nil {
 		return emergencypack.Files{}, err
 	}
@@ -94,10 +92,10 @@ func RenderPack(
 }
 
 // SavePackSettings validates and saves the emergency pack's settings, including its encryption, and returns the new status.
-func SavePackSettings(ctx context.Context, r *site.ReadContext, settings PackSettings) (PackSettings, error) {
+func SavePackSettings(ctx context.Context, r *site.ReadContext, pack *emergencypack.Writer, settings PackSettings) (PackSettings, error) {
 	if err := validatePackSettings(ctx, r, settings.Order); err != nil {
 		return PackSettings{}, err
 	}
-	err := r.EmergencyPack.Configure(ctx, settings.Order, settings.Encrypted, settings.Passphrase)
-	return packStatus(r.Services), err
+	err := pack.Configure(ctx, settings.Order, settings.Encrypted, settings.Passphrase)
+	return PackStatus(pack), err
 }

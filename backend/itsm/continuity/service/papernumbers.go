@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // PaperNumberIssuer is the desktop that issues ticket numbers on paper, elected among the site's connected desktops.
@@ -48,7 +49,7 @@ func PaperNumbersPDF(r *site.ReadContext, localizer site.Localizer) (string, *pd
 	if _, err := rand.Read(lot[:]); err != nil {
 		return "", nil, err
 	}
-	sheet := site.LabelSheet("L7160")
+	sheet := print.LabelSheet("L7160")
 	var labels []pdf.Label
 	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
 		for _, name := range []i18n.Text{

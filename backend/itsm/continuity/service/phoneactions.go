@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // PhoneActivation activates a plan or starts an exercise. The action's record is the new event.
@@ -27,7 +28,7 @@ type PhoneStepUpdate struct {
 
 // ActivateFromPhone creates an event record even if the plan has been activated meanwhile, as an offline laptop would have. The records
 // are combined when they are read.
-func ActivateFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneActivation) error {
+func ActivateFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneActivation) error {
 	recoveryPlan, err := v.NewReadContext().Find(ctx, plan.KindPlan, in.Plan)
 	if err != nil {
 		return err
@@ -48,7 +49,7 @@ func ActivateFromPhone(ctx context.Context, v *site.Services, action site.PhoneA
 }
 
 // UpdateStepFromPhone adds an entry to an event's timeline.
-func UpdateStepFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneStepUpdate) error {
+func UpdateStepFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneStepUpdate) error {
 	r := v.NewReadContext()
 	event, err := findEvent(ctx, r, action.Record.String())
 	if err := cmp.Or(r.Cache.Err(), err); err != nil {

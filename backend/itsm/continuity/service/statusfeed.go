@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/atom"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // feedEntriesMax is the number of updates in a feed at most.
@@ -20,7 +21,7 @@ const feedEntriesMax = 100
 // last statusDays days. If subscriber is not nil, it covers only that person's services.
 func StatusFeed(r *site.ReadContext, localizer site.Localizer, subscriber *record.State) (*atom.Feed, error) {
 	title := localizer.Text(i18n.T("continuity.itStatus", "IT status"))
-	letter, err := r.Letterhead(title, "", localizer)
+	letter, err := print.For(r.Services).Letterhead(title, "", localizer)
 	if err != nil {
 		return nil, err
 	}

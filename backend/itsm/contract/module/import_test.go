@@ -9,6 +9,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -20,7 +21,7 @@ func TestContractListIsImported(t *testing.T) {
 		"Reinigung;Northwave;01.02.2026;31.01.2028;3;er endet;1.200,00 €;monatlich;Läuft",
 		"Feuerlöscher;Brightline;01.02.2026;31.05.2027;3;;300,00;jährlich;Entwurf",
 	}, "\n")
-	if imported := p.ImportTable(t, "contract", list, site.ImportCorrections{}); imported.Result == nil ||
+	if imported := p.ImportTable(t, "contract", list, imports.ImportCorrections{}); imported.Result == nil ||
 		imported.Result.Create["contract"] != 2 || imported.Result.Create["supplier"] != 2 {
 		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
@@ -39,7 +40,7 @@ func TestContractListIsImported(t *testing.T) {
 			}
 		}
 	}
-	if plan := p.ImportTable(t, "contract", list, site.ImportCorrections{}).Plan; plan.Skip != 2 || len(plan.Kept) > 0 {
+	if plan := p.ImportTable(t, "contract", list, imports.ImportCorrections{}).Plan; plan.Skip != 2 || len(plan.Kept) > 0 {
 		t.Errorf("the same list would do %+v, kept %v", plan, plan.Kept)
 	}
 }

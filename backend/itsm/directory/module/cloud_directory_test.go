@@ -15,7 +15,7 @@ import (
 	directoryservice "holdfast/backend/itsm/directory/service"
 	"holdfast/backend/remote/clouddirectory/googletest"
 	"holdfast/backend/remote/graph/graphtest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // waitForSyncedPeople waits until the people of all directories are as wanted, each with their department, manager and assets.
@@ -42,7 +42,7 @@ func waitForSyncedPeople(t *testing.T, p *apptest.App, want string) {
 		slices.Sort(lines)
 		return strings.Join(lines, "; ")
 	})
-	if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[conflict.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/itsm/connection/connectiontest"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func TestADirectoryNamesSharedAddressesAndDeactivatesExpiredAccounts(t *testing.T) {
@@ -54,7 +55,7 @@ func TestADirectoryLeavesTheLastAdministratorActive(t *testing.T) {
 		"url": "ldap://" + server.Address, "account": remotetest.Reader, "search_base": remotetest.Base, "applies": true,
 	})
 	p.WaitForText(t, "/connections", "The last active administrator has left the directory")
-	if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[conflict.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

@@ -9,11 +9,13 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/connection/connectiontest"
 	directoryservice "holdfast/backend/itsm/directory/service"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // userDN and groupDN return the DNs of the entries of remotetest.
@@ -99,7 +101,7 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	)
 	p := apptest.New(t, apptest.Frozen())
 	hr := p.Create(t, "team", apptest.Fields{"title": "HR"})
-	p.ImportTable(t, "person", "Name,Email\nUser 5,user5@northlake.example\n", site.ImportCorrections{})
+	p.ImportTable(t, "person", "Name,Email\nUser 5,user5@northlake.example\n", imports.ImportCorrections{})
 	one := p.Create(t, "person", apptest.Fields{
 		"title": "User 1", "email": "user1@northlake.example", "roles": []string{"technician"}, "team": hr,
 	})
@@ -141,7 +143,7 @@ func TestDirectoryGroupsGiveRolesAndTeams(t *testing.T) {
 	waitForAccess(t, p, all)
 	p.Set(t, id, "leavers_allowed", 5)
 	waitForAccess(t, p, "user1: technician HR; user3: technician")
-	if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[conflict.ConflictReview](t, p, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

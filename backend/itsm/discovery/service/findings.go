@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/site"
 )
@@ -21,22 +22,22 @@ type DiscoveryFindings struct {
 
 // DiscoveryFinding is a discovered device, compared with the CMDB.
 type DiscoveryFinding struct {
-	ID           string                  `json:"id" doc:"changes when a scan finds other values"`
-	State        string                  `json:"state" enum:"new,changed,readings,missing,unchanged,ignored" doc:"readings: only ports, levels or counters differ"`
-	Range        string                  `json:"range" doc:"the name of the range"`
-	Address      string                  `json:"address"`
-	Name         string                  `json:"name"`
-	Type         string                  `json:"type" enum:"switch,router,firewall,access_point,wireless_controller,printer,ups,pdu,storage,phone,computer,unknown"`
-	TypeLabel    i18n.Text               `json:"typeLabel"`
-	Manufacturer string                  `json:"manufacturer,omitempty"`
-	Model        string                  `json:"model,omitempty"`
-	Serial       string                  `json:"serial,omitempty"`
-	Description  string                  `json:"description,omitempty"`
-	At           time.Time               `json:"at" doc:"when the values were read, or since when the device is missing"`
-	Asset        *site.Ref               `json:"asset,omitempty"`
-	Problem      i18n.Text               `json:"problem,omitzero"`
-	Differences  []site.ImportDifference `json:"differences"`
-	Levels       []DiscoveryLevel        `json:"levels"`
+	ID           string                     `json:"id" doc:"changes when a scan finds other values"`
+	State        string                     `json:"state" enum:"new,changed,readings,missing,unchanged,ignored" doc:"readings: only ports, levels or counters differ"`
+	Range        string                     `json:"range" doc:"the name of the range"`
+	Address      string                     `json:"address"`
+	Name         string                     `json:"name"`
+	Type         string                     `json:"type" enum:"switch,router,firewall,access_point,wireless_controller,printer,ups,pdu,storage,phone,computer,unknown"`
+	TypeLabel    i18n.Text                  `json:"typeLabel"`
+	Manufacturer string                     `json:"manufacturer,omitempty"`
+	Model        string                     `json:"model,omitempty"`
+	Serial       string                     `json:"serial,omitempty"`
+	Description  string                     `json:"description,omitempty"`
+	At           time.Time                  `json:"at" doc:"when the values were read, or since when the device is missing"`
+	Asset        *site.Ref                  `json:"asset,omitempty"`
+	Problem      i18n.Text                  `json:"problem,omitzero"`
+	Differences  []imports.ImportDifference `json:"differences"`
+	Levels       []DiscoveryLevel           `json:"levels"`
 }
 
 // DiscoveryLevel is what remains of a consumable or of a battery's charge.
@@ -59,7 +60,7 @@ func findingView(r *site.ReadContext, p *Proposal) DiscoveryFinding {
 	view := DiscoveryFinding{
 		ID: p.id(), State: p.State(), Range: p.scanRange.Name, Address: d.Address.String(), Name: d.Title(), Type: d.Type,
 		TypeLabel: d.TypeLabel(), Manufacturer: d.Manufacturer, Model: d.Model, Serial: d.Serial, Description: d.Description, At: p.At,
-		Differences: []site.ImportDifference{}, Levels: []DiscoveryLevel{},
+		Differences: []imports.ImportDifference{}, Levels: []DiscoveryLevel{},
 	}
 	if p.change() != StateNew {
 		view.Asset = r.Ref(p.effect.Asset)
@@ -89,8 +90,8 @@ func findingView(r *site.ReadContext, p *Proposal) DiscoveryFinding {
 
 // differencesOf returns what accepting a finding would change. A new device lists all its LLDP neighbours, because the preview assigns
 // each relation to only one of its ends.
-func differencesOf(p *Proposal) []site.ImportDifference {
-	all, label := []site.ImportDifference{}, i18n.Term("Connected to").String()
+func differencesOf(p *Proposal) []imports.ImportDifference {
+	all, label := []imports.ImportDifference{}, i18n.Term("Connected to").String()
 	for _, d := range p.effect.Differences {
 		// A relation that the neighbour stores names this device, but the reviewer needs its other end.
 		switch {
@@ -113,7 +114,7 @@ func differencesOf(p *Proposal) []site.ImportDifference {
 		}
 	}
 	if slices.Sort(names); p.effect.New && len(names) > 0 {
-		all = append(all, site.ImportDifference{
+		all = append(all, imports.ImportDifference{
 			Record: site.Ref{ID: p.effect.Asset.String(), Title: p.effect.Name, Kind: asset.Asset}, Field: record.FieldLinks, Label: label,
 			Type: "text", There: strings.Join(slices.Compact(names), ", "),
 		})

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/finance"
 	financeservice "holdfast/backend/itsm/finance/service"
-	"holdfast/backend/site"
 )
 
 // Reference cases 21 and 22, computed from records.
@@ -65,7 +65,7 @@ func TestImportSkipsExistingExpense(t *testing.T) {
 	p.WaitCommitted(t)
 	rows := "title,paid_on,amount,service\nToner,2025-03-03,100.00,Printing\n" +
 		"Toner,2025-03-03,20.00,Printing\nToner,2025-04-03,100.00,Printing\nToner,2025-03-03,100.00,Scanning\n"
-	p.ImportTable(t, "expense", rows, site.ImportCorrections{})
+	p.ImportTable(t, "expense", rows, imports.ImportCorrections{})
 	apptest.AssertContains(
 		t, p.ReportText(t, "cost?from=2025-01-01&to=2026-01-01&by=service"), "|320.00", "|Printing 220.00", "|Scanning 100.00",
 	)

@@ -65,7 +65,7 @@ func TestANewBaseCurrencyLeavesClosedMonthsAndBudgetsAsTheyAre(t *testing.T) {
 	assertTotals(t, b.p, "[12000 0 EUR 22000 2000 USD]")
 
 	var export strings.Builder
-	if err := b.p.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := b.p.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 	options := site.SiteOptions{Name: "Lyon", Code: "LYO", Person: "Ana", Currency: "GBP"}

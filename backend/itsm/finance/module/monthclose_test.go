@@ -203,7 +203,7 @@ func TestAFullExportKeepsClosedMonths(t *testing.T) {
 	b.p.Create(t, "expense", b.expense("Repair", 2000))
 	b.p.WaitCommitted(t)
 	var export strings.Builder
-	if err := b.p.Services().Exchange.Export(t.Context(), &export, true); err != nil {
+	if err := b.p.Imports().Export(t.Context(), &export, true); err != nil {
 		t.Fatal(err)
 	}
 	restored := apptest.New(t, apptest.FrozenAt(b.p.Clock.Now()))

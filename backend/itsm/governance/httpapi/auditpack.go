@@ -16,8 +16,8 @@ type auditPackInput struct {
 }
 
 func downloadAuditPack(
-	ctx context.Context, r *site.ReadContext, in *auditPackInput, localizer site.Localizer,
+	ctx context.Context, r *web.Request, in *auditPackInput, localizer site.Localizer,
 ) (*huma.StreamResponse, error) {
-	pack, err := governanceservice.AuditPack(ctx, r, in.ID, in.Restricted, localizer)
+	pack, err := governanceservice.AuditPack(ctx, r.ReadContext, r.Parts.Audit, in.ID, in.Restricted, localizer)
 	return web.DownloadBytes("text/html", "audit-pack.html", pack), err
 }

@@ -43,7 +43,7 @@ func register(router *web.Router, s *web.Server) {
 	web.HandleDownload(
 		router, "/audits/{id}/pack", "audit-pack",
 		"Download a signed HTML file with the records, the evidence and their committed history", "text/html",
-		web.WithDocument(s, downloadAuditPack),
+		web.WithDocument(s.WithParts(), downloadAuditPack),
 	)
 
 	web.Handle(

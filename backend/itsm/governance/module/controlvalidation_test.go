@@ -8,8 +8,8 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/reporting"
-	"holdfast/backend/site"
 )
 
 func operation(op, field string, value any) apptest.Fields {
@@ -44,7 +44,7 @@ func TestInvalidReferencesAndQueriesAreRefused(t *testing.T) {
 	p.AssertRefused(t, "/records/"+control+"/changes", apptest.EditBody(withoutPriorities), "priority")
 
 	const table = "title,serves,empty_list\nGood,dss 2,\nOld number,A.12.3.1,\nTypo,,incidnet\n"
-	result := p.ImportTable(t, "control", table, site.ImportCorrections{}).Result
+	result := p.ImportTable(t, "control", table, imports.ImportCorrections{}).Result
 	if result.Create["control"] != 1 || result.Failed != 2 {
 		t.Errorf("the import's result is %+v", result)
 	}

@@ -217,7 +217,7 @@ func TestAnAuditPackNamesAnyChangedByte(t *testing.T) {
 		pack[at] ^= 0x20
 	}
 	forged, err := audit.Pack(
-		&audit.Dossier{}, func(w io.Writer) error { return p.Services().Audit.History(t.Context(), w) }, nodetest.NewSigner("stranger"),
+		&audit.Dossier{}, func(w io.Writer) error { return p.Parts().Audit.History(t.Context(), w) }, nodetest.NewSigner("stranger"),
 	)
 	_, refusal := audit.VerifyPack(forged)
 	apptest.AssertContains(t, fmt.Sprint(err, refusal), "has no edits in its history")

@@ -6,14 +6,14 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestAnImportChangesNoDecidedRiskScoreOrTestResult(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	const register = "Risk ID;Risk;Likelihood;Impact;Status;Created\nR-1;Flood;%d;2;Open;2026-01-05\n"
-	first := ana.ImportTable(t, "risk", fmt.Sprintf(register, 2), site.ImportCorrections{})
-	ids, err := ana.Services().Exchange.ImportedRecords(first.ID)
+	first := ana.ImportTable(t, "risk", fmt.Sprintf(register, 2), imports.ImportCorrections{})
+	_, ids, err := ana.Imports().ImportedRecords(first.ID)
 	if err != nil || len(ids) != 1 {
 		t.Fatalf("the import brought %v: %v", ids, err)
 	}
@@ -30,11 +30,13 @@ func TestAnImportChangesNoDecidedRiskScoreOrTestResult(t *testing.T) {
 	ana.Set(t, control, "title", "Backups")
 	ben.WaitForText(t, "/records/"+control, "Backups")
 
-	ben.ImportTable(t, "risk", fmt.Sprintf(register, 5), site.ImportCorrections{})
+	ben.ImportTable(t, "risk", fmt.Sprintf(register, 5), imports.ImportCorrections{})
 	if state := ben.CommittedRecord(t, risk); state.Text("likelihood") != "2" && state.Text(trait.FieldStatus) == "accepted" {
 		t.Errorf("the risk stays accepted with the likelihood %s", state.Text("likelihood"))
 	}
-	ben.ImportTable(t, "evidence", "title,of_control,test_result,tested_on\nRestore,Backups,passed,2026-10-01\n", site.ImportCorrections{})
+	ben.ImportTable(
+		t, "evidence", "title,of_control,test_result,tested_on\nRestore,Backups,passed,2026-10-01\n", imports.ImportCorrections{},
+	)
 	if got := ben.CommittedRecord(t, test).Text("test_result"); got != "failed" {
 		t.Errorf("the result of the control test is %s", got)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testtier"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/site"
@@ -26,7 +27,7 @@ func (s indicatorSite) create(kind string, fields apptest.Fields, states ...stri
 }
 
 func (s indicatorSite) importTable(kind, table string) {
-	s.p.ImportTable(s.T, kind, table, site.ImportCorrections{})
+	s.p.ImportTable(s.T, kind, table, imports.ImportCorrections{})
 }
 
 func (s indicatorSite) day(days int) string { return s.p.Clock.Day(days) }
@@ -108,8 +109,8 @@ var indicatorScenarios = map[string]func(indicatorSite){
 	},
 	"backups_restored": func(a indicatorSite) {
 		a.assertRed("no node has made a backup")
-		_, noKey := a.p.Services().Sync.RecoveryKey(a.Context(), false)
-		if _, err := a.p.Services().Sync.Backup(a.Context(), filepath.Join(a.TempDir(), "monday.age")); err != nil {
+		_, noKey := a.p.Parts().Cluster.RecoveryKey(a.Context(), false)
+		if _, err := a.p.Parts().Cluster.Backup(a.Context(), filepath.Join(a.TempDir(), "monday.age")); err != nil {
 			a.Fatal(noKey, err)
 		}
 		a.advanceDays(6)

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/itsm/governance"
 	governanceservice "holdfast/backend/itsm/governance/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func editSoA(t *testing.T, p *apptest.App, requirement string, changes ...apptest.Fields) site.RecordView {
@@ -44,7 +45,7 @@ func TestTwoPeopleStartTheSameSoAEntryOfflineAndLoseNothing(t *testing.T) {
 	ben.GoOnline(t)
 	ben.WaitCommitted(t)
 	for _, p := range []*apptest.App{ana, ben} {
-		if review := apptest.Get[site.ConflictReview](t, p, "/conflicts"); len(review.Parked) != 0 || len(review.Conflicts) != 1 {
+		if review := apptest.Get[conflict.ConflictReview](t, p, "/conflicts"); len(review.Parked) != 0 || len(review.Conflicts) != 1 {
 			t.Errorf("only the justification should need a decision: %+v", review)
 		}
 		want := governance.SoASummary{Total: 93, Undecided: 92, Applicable: 1, Planned: 1}

@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/itsm/governance"
 	"holdfast/backend/service/task"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // DossierBuilder collects the sheets of a dossier. It keeps the first error in err, for the caller to report at the end.
@@ -173,7 +174,9 @@ func readAttachment(r *site.ReadContext, file attachment.File, bytesMax int64) [
 
 // AuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The page embeds the committed
 // history of those records for verification. Its readers are outside the teams, so it has restricted records only on request.
-func AuditPack(ctx context.Context, r *site.ReadContext, id string, restricted bool, localizer site.Localizer) ([]byte, error) {
+func AuditPack(
+	ctx context.Context, r *site.ReadContext, history operations.Audit, id string, restricted bool, localizer site.Localizer,
+) ([]byte, error) {
 	if !restricted {
 		r = r.WithoutRestricted().NewReadContext()
 	}
@@ -224,6 +227,6 @@ func AuditPack(ctx context.Context, r *site.ReadContext, id string, restricted b
 			b.AddRecord(ctx, related)
 		}
 	}
-	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.Excerpt(ctx, w, b.Shown) }, r.Audit.Signer())
+	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return history.Excerpt(ctx, w, b.Shown) }, history.Signer())
 	return pack, cmp.Or(r.Cache.Err(), b.Err, err)
 }

@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // DocumentParams holds the query parameters of the export of a governance document.
@@ -46,7 +47,7 @@ func (d *Document) CoverSheet(localizer site.Localizer) *tabular.Sheet {
 
 // AddExportDetails states who exported the document, when, and whether it may include restricted records. It returns the letterhead.
 func (d *Document) AddExportDetails(r *site.ReadContext, restricted bool, localizer site.Localizer) (pdf.Options, error) {
-	letterhead, err := r.Letterhead(d.Title, "", localizer)
+	letterhead, err := print.For(r.Services).Letterhead(d.Title, "", localizer)
 	if err != nil {
 		return letterhead, err
 	}

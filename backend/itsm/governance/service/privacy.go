@@ -215,7 +215,7 @@ func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 		}
 		return nil
 	}
-	proposed, err := s.ProposedValues(ctx)
+	proposed, err := s.Parked().ProposedValues(ctx)
 	for id, values := range proposed {
 		for _, value := range values {
 			err = cmp.Or(err, consider(id, &record.Change{Field: value.Field, From: value.Value}))

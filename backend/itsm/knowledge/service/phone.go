@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/itsm/knowledge"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // Limits of what a phone stores.
@@ -106,7 +107,7 @@ func chosenArticles(records *desk.RecordCache, person record.ID) (ids []record.I
 }
 
 // ChooseArticle saves the choice on the person's own record, which every node holds.
-func ChooseArticle(ctx context.Context, v *site.Services, _ site.PhoneAction, in *PhoneArticleChoice) error {
+func ChooseArticle(ctx context.Context, v *site.Services, _ phone.Action, in *PhoneArticleChoice) error {
 	r := v.NewReadContext()
 	article, err := r.Find(ctx, knowledge.Article, in.Article)
 	if err != nil || slices.Contains(chosenArticles(r.Cache, v.Actor.Person), article.ID) == in.Keep {

@@ -22,7 +22,7 @@ import (
 	"holdfast/backend/itsm/mail/mailtest"
 	mailservice "holdfast/backend/itsm/mail/service"
 	"holdfast/backend/remote/remotetest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // textsByRecipient is sentByRecipient for the text parts.
@@ -120,7 +120,7 @@ func TestTheBrandingFallsBackToThePortalAndTheLetterhead(t *testing.T) {
 		t.Fatal(err)
 	}
 	logo := apptest.Post[mailapi.LogoPicture](t, p, "/mail/logo", apptest.Fields{"content": upload.Bytes()})
-	form := apptest.Post[site.ConfigForm](t, p, "/config/form", apptest.Fields{
+	form := apptest.Post[configedit.ConfigForm](t, p, "/config/form", apptest.Fields{
 		"path": "branding/branding.yaml", "text": "",
 		"value": apptest.Fields{"name": "Northlake", "colour": "#ffe000", "logo": logo.Content},
 	})

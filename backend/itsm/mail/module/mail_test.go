@@ -149,7 +149,7 @@ func TestAutoReplyLoopStopsAfterTenReceipts(t *testing.T) {
 		t.Errorf("%d receipts", len(out))
 	}
 	var export strings.Builder
-	if err := o.Services().Exchange.Export(t.Context(), &export, false); err != nil || strings.Contains(export.String(), "sealed") {
+	if err := o.Imports().Export(t.Context(), &export, false); err != nil || strings.Contains(export.String(), "sealed") {
 		t.Errorf("the export has the secret: %v", err)
 	}
 	o.Set(t, o.Mailbox, "imap_server", o.SMTP.Address)

@@ -12,11 +12,13 @@ import (
 	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/mail/mailtest"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // waitForUnread waits until a record is unread in the inbox, with exactly the given preview.
@@ -64,7 +66,7 @@ func TestNoReplyIsMissedInAnyStatusOrAssignment(t *testing.T) {
 				}
 			}
 		}
-		p.ImportTable(t, kind, table, site.ImportCorrections{})
+		p.ImportTable(t, kind, table, imports.ImportCorrections{})
 	}
 	p.Settle(t)
 	p.Clock.Advance(time.Minute)
@@ -140,7 +142,7 @@ func TestNoReplyIsMissedBehindAnOfflineDecision(t *testing.T) {
 				t.Fatalf("%s: the ticket is %s despite %q", status, phase, text)
 			}
 		}
-		parked := apptest.Get[site.ConflictReview](t, ben, "/conflicts?mine=true").Parked
+		parked := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts?mine=true").Parked
 		if len(parked) != 2 {
 			t.Fatalf("%s: the conflicts are %+v", status, parked)
 		}

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/itsm/ticket/correspondence"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // PhoneReplyRecipients returns whom a reply to all is mailed to. That is nobody if no mailbox can send.
@@ -22,7 +23,7 @@ func PhoneReplyRecipients(records *desk.RecordCache, state *record.State) corres
 
 // ReplyFromPhone saves a reply to all, and starts work on a new ticket. It addresses the current participants: with those that the phone
 // knew, anybody who has joined since would count as removed from the thread.
-func ReplyFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *ticketservice.PhoneCommentInput) error {
+func ReplyFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *ticketservice.PhoneCommentInput) error {
 	job, err := ticketservice.LoadJob(ctx, v, action.Record.String())
 	if err != nil {
 		return err
@@ -40,7 +41,7 @@ func ReplyFromPhone(ctx context.Context, v *site.Services, action site.PhoneActi
 		mutations, err = e.reply()
 	}
 	if err == nil && !in.SawConflict {
-		mutations[0].Seen, err = site.UnappliedPhoneDecisions(ctx, v, action)
+		mutations[0].Seen, err = phone.UnappliedDecisions(ctx, v, action)
 	}
 	if err = cmp.Or(err, records.Err()); err == nil {
 		_, err = v.Desk.Edit(ctx, v.Actor, desk.Intent{Record: job.ID, Action: "reply", Mutations: mutations, StartsWork: true})

@@ -13,6 +13,7 @@ import (
 	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/itsm/maintenance/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 func TestAmbiguousLimitIsRefused(t *testing.T) {
@@ -67,7 +68,7 @@ func TestRequiredCustomField(t *testing.T) {
 	submit(t, app, before, passed)
 	app.Clock.Advance(time.Minute)
 	const path, file = "fields/inspection.yaml", "kinds: [inspection]\nfields: [{key: permit, label: Permit, type: text, required: true}]\n"
-	edited, err := app.Services().Config.Edit(t.Context(), path, file, app.DraftCommit(t, path))
+	edited, err := app.Parts().Config.Edit(t.Context(), path, file, app.DraftCommit(t, path))
 	if err != nil || len(edited.Problems) > 0 {
 		t.Fatal(err, edited)
 	}
@@ -109,23 +110,25 @@ func TestPhotosArriveWithTheResults(t *testing.T) {
 	plan := monthlyPlan(t, app)
 	gauge := app.Create(t, maintenance.KindItem, fields{"title": "Gauge", "maintenance_plan": plan, "item_type": "photo"})
 	id := expectOpen(t, app, "A 10-30")[0]
-	phone := app.OnPhone(app.Actor().Person.String())
+	handset := app.OnPhone(app.Actor().Person.String())
 	text, picture := []byte("no photo"), apptest.PNG(t)
-	attach := phone.NewAction("inspection-photo", id, fields{"file": apptest.PhoneFile("Gauge.txt", "text/plain", text)})
-	phone.Upload(t, attach, text)
-	phone.Send(t, attach)
+	attach := handset.NewAction("inspection-photo", id, fields{"file": apptest.PhoneFile("Gauge.txt", "text/plain", text)})
+	handset.Upload(t, attach, text)
+	handset.Send(t, attach)
 	given := answers{gauge: {Value: "1"}}
 	app.AssertRefused(t, "/inspections/"+id+"/results", service.InspectionSubmission{ID: uuid.NewString(), Answers: given}, "is missing")
 
-	photo := site.PhonePhoto{ID: uuid.NewString(), PhoneFile: apptest.PhoneFile("Gauge.png", "image/png", picture)}
-	items := apptest.PhoneData[service.PhoneInspections](t, phone, "inspections").Forms[plan].Items
-	action := phone.NewAction("inspect", id, service.PhoneInspectionInput{Items: items, Answers: given, Photos: []site.PhonePhoto{photo}})
-	phone.AssertRefused(t, action.Path(), action, `"upload_incomplete"`)
+	photo := phone.PhonePhoto{ID: uuid.NewString(), PhoneFile: apptest.PhoneFile("Gauge.png", "image/png", picture)}
+	items := apptest.PhoneData[service.PhoneInspections](t, handset, "inspections").Forms[plan].Items
+	action := handset.NewAction(
+		"inspect", id, service.PhoneInspectionInput{Items: items, Answers: given, Photos: []phone.PhonePhoto{photo}},
+	)
+	handset.AssertRefused(t, action.Path(), action, `"upload_incomplete"`)
 	upload := action
 	upload.ID = photo.ID
-	phone.Upload(t, upload, picture)
-	phone.Send(t, action)
-	phone.Send(t, action)
+	handset.Upload(t, upload, picture)
+	handset.Send(t, action)
+	handset.Send(t, action)
 	app.WaitForStatus(t, id, maintenance.Passed)
 	if files := attachment.Of(app.Record(t, id)); len(files) != 2 || files[1].Name != "Gauge.png" {
 		t.Errorf("the files are %+v", files)

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/itsm/maintenance"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 const phoneInspectionsMax = 1000
@@ -132,29 +133,29 @@ type PhoneInspectionInput struct {
 	Items   []maintenance.InspectionItem            `json:"items" minItems:"1" maxItems:"200"`
 	Answers map[string]maintenance.InspectionAnswer `json:"answers" doc:"by the key of their item"`
 
-	Photos   []site.PhonePhoto `json:"photos,omitempty" maxItems:"500" doc:"each is named after its item"`
-	Fields   map[string]any    `json:"fields,omitempty" doc:"the values of custom fields, by name"`
-	Currency string            `json:"currency,omitempty" doc:"the currency that the author saw next to amounts"`
+	Photos   []phone.PhonePhoto `json:"photos,omitempty" maxItems:"500" doc:"each is named after its item"`
+	Fields   map[string]any     `json:"fields,omitempty" doc:"the values of custom fields, by name"`
+	Currency string             `json:"currency,omitempty" doc:"the currency that the author saw next to amounts"`
 }
 
 // InspectFromPhone records the results of an inspection, also if it was finished, cancelled or reassigned meanwhile.
-func InspectFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneInspectionInput) error {
+func InspectFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneInspectionInput) error {
 	state, err := v.NewReadContext().Find(ctx, maintenance.KindInspection, action.Record.String())
 	if err != nil {
 		return err
 	}
-	return saveResults(ctx, v, state, action.ID, action.At, in)
+	return saveResults(ctx, v, state, action, in)
 }
 
 // PhoneInspectionPhoto is the input of the action "inspection-photo".
 type PhoneInspectionPhoto struct {
-	File site.PhoneFile `json:"file"`
+	File phone.PhoneFile `json:"file"`
 }
 
 // PhotoFromPhone attaches a photo to an inspection.
-func PhotoFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneInspectionPhoto) error {
+func PhotoFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneInspectionPhoto) error {
 	if _, err := v.NewReadContext().Find(ctx, maintenance.KindInspection, action.Record.String()); err != nil {
 		return err
 	}
-	return site.AttachFromPhone(ctx, v, action, in.File, "", "")
+	return phone.Attach(ctx, v, action, in.File, "", "")
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/google/uuid"
 
@@ -17,6 +16,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // The results and the status are two edits. Results only add up, so they never conflict with a colleague's or with a cancellation.
@@ -45,7 +45,7 @@ func SubmitInspection(ctx context.Context, r *site.ReadContext, state *record.St
 		))
 	}
 	filled := PhoneInspectionInput{Items: formOf(r.Cache, state.Ref(maintenance.FieldPlan)), Answers: in.Answers}
-	if err := saveResults(ctx, r.Services, state, id, r.AsOf, &filled); err != nil {
+	if err := saveResults(ctx, r.Services, state, phone.Action{ID: id, At: r.AsOf}, &filled); err != nil {
 		return site.RecordView{}, err
 	}
 	return r.RecordResponse(r.Store.View(state.ID))
@@ -57,7 +57,7 @@ func formOf(records *desk.RecordCache, plan record.ID) []maintenance.InspectionI
 
 // saveResults appends the results of a form with its photos, sets its custom fields, and finishes the inspection if it is still open.
 func saveResults(
-	ctx context.Context, v *site.Services, state *record.State, submission record.ID, at time.Time, in *PhoneInspectionInput,
+	ctx context.Context, v *site.Services, state *record.State, submission phone.Action, in *PhoneInspectionInput,
 ) error {
 	const op = "api.inspect"
 	results, problem := maintenance.Judge(in.Items, in.Answers)
@@ -65,7 +65,7 @@ func saveResults(
 		return invalid(problem)
 	}
 	hasPhoto := slices.ContainsFunc(attachment.Of(state), func(f attachment.File) bool { return attachment.IsSafeImage(f.Media) }) ||
-		slices.ContainsFunc(in.Photos, func(photo site.PhonePhoto) bool { return attachment.IsSafeImage(photo.Media) })
+		slices.ContainsFunc(in.Photos, func(photo phone.PhonePhoto) bool { return attachment.IsSafeImage(photo.Media) })
 	var entries []record.Mutation
 	for _, result := range results {
 		if result.Type == maintenance.Photo && result.Value != "" && !hasPhoto {
@@ -73,24 +73,24 @@ func saveResults(
 		}
 		entries = append(entries, record.Mutation{
 			Op: record.OpAppend, Record: state.ID, Field: maintenance.FieldResults, Value: result.Entry(),
-			Item: uuid.NewSHA1(submission, []byte(strconv.Itoa(result.Position))),
+			Item: uuid.NewSHA1(submission.ID, []byte(strconv.Itoa(result.Position))),
 		})
 	}
 	if desk.HasAllEntries(state, entries[:1]) {
 		return nil
 	}
-	fields, err := site.PhoneCustomFieldDrafts(v, state, in.Fields, in.Currency)
+	fields, err := phone.CustomFieldDrafts(v, submission, state, in.Fields, in.Currency)
 	if err != nil {
 		return err
 	}
-	photos, err := site.ReceivePhotos(ctx, v, in.Photos)
+	photos, err := phone.UploadsOf(v).ReceivePhotos(ctx, in.Photos)
 	if err != nil {
 		return err
 	}
 	for i, photo := range photos {
 		entries = append(entries, record.Mutation{
 			Op: record.OpAppend, Record: state.ID, Field: attachment.Field, Value: photo,
-			Item: uuid.NewSHA1(submission, []byte(in.Photos[i].ID)),
+			Item: uuid.NewSHA1(submission.ID, []byte(in.Photos[i].ID)),
 		})
 	}
 	drafts, err := v.Desk.EditDrafts(v.Actor, desk.Intent{
@@ -100,7 +100,7 @@ func saveResults(
 		return err
 	}
 	drafts = append(drafts, fields...)
-	if status, values := outcome(results, clock.At(at)); state.Text(trait.FieldStatus) == maintenance.Open {
+	if status, values := outcome(results, clock.At(submission.At)); state.Text(trait.FieldStatus) == maintenance.Open {
 		finish := record.Draft{
 			Space: state.Space, Author: v.Actor.Person, Action: actionFinish,
 			Mutations: []record.Mutation{transition(state, status, values)},

@@ -21,7 +21,7 @@ import (
 	"holdfast/backend/itsm/people/notification"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/remote/ticketapi/ticketapitest"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 type (
@@ -128,7 +128,7 @@ func TestMigrationAfterAnUndoneFileImport(t *testing.T) {
 	from := s.tool.Ticket(1)
 	name, address := ticketapitest.User(from.Requester)
 	row := fmt.Sprintf("%s,%s,%s,%s <%s>\n", s.tool.Number(1), from.Title, from.Created.Format(time.RFC3339), name, address)
-	trial := s.ImportTable(t, "incident", "Number,Title,Created,Requester\n"+row, site.ImportCorrections{})
+	trial := s.ImportTable(t, "incident", "Number,Title,Created,Requester\n"+row, imports.ImportCorrections{})
 	s.Request(t, "POST", "/imports/"+trial.ID+"/undo", nil)
 	s.Settle(t)
 	if got := s.run().Progress; got.Created != 1 || got.Failed > 0 {
@@ -148,7 +148,7 @@ func TestMigration(t *testing.T) {
 				from := s.tool.Ticket(id)
 				name, _ := ticketapitest.User(from.Requester)
 				row := fmt.Sprintf("%s,%s,%s,%s\n", s.tool.Number(id), from.Title, from.Created.Format(time.RFC3339), name)
-				s.ImportTable(t, "incident", "Number,Title,Created,Requester\n"+row, site.ImportCorrections{})
+				s.ImportTable(t, "incident", "Number,Title,Created,Requester\n"+row, imports.ImportCorrections{})
 			}
 			importFile(3)
 			preview := s.request("preview").Preview
@@ -386,7 +386,7 @@ func TestAnOutsidersImportChangesARestrictedRequesterOnlyOnceConfirmed(t *testin
 	if s.ticket(1).Ref(trait.FieldCaller) != requester {
 		t.Fatal("the import changed the requester")
 	}
-	for _, item := range apptest.Get[site.AutomationReview](t, s.App, "/config/automation-review").Items {
+	for _, item := range apptest.Get[configedit.AutomationReview](t, s.App, "/config/automation-review").Items {
 		apptest.Post[any](t, s.App, "/config/automation-review", apptest.Fields{"key": item.Key})
 	}
 	waittest.True(t, "the new requester", func() bool { return s.ticket(1).Ref(trait.FieldCaller) != requester })
@@ -425,7 +425,7 @@ func TestAnAPIImportIsUndoneAndRunAgain(t *testing.T) {
 
 func TestUndoingAnAPIImportKeepsEarlierAndLaterWork(t *testing.T) {
 	s := newSite(t, ticketapitest.ServiceNow, migration.ModeAll, 2)
-	s.ImportTable(t, "incident", "Number,Title\n"+s.tool.Number(1)+",From a file\n", site.ImportCorrections{})
+	s.ImportTable(t, "incident", "Number,Title\n"+s.tool.Number(1)+",From a file\n", imports.ImportCorrections{})
 	s.run()
 	s.Comment(t, s.ticket(2).ID.String(), "notes", "Ordered a roller.")
 	undo := apptest.Post[imports.ImportUndo](t, s.App, "/imports/"+s.id+"/undo", nil)

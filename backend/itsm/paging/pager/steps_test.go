@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/itsm/paging/channel"
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // putOnCall makes a node's user the only person on call, and saves their paging steps.
@@ -57,7 +58,7 @@ func TestOutageModeShowsAFailedDeliveryUntilOneSucceeds(t *testing.T) {
 	saveChannel(t, node, chat, node)
 	putOnCall(t, node, apptest.Fields{"channel": chat.Config.ID.String(), "address": "U0FIRST000", "afterMinutes": 0})
 	showsFailure := func() bool {
-		all := apptest.Get[site.Delays](t, node, "/sync/delays").Capabilities
+		all := apptest.Get[operations.Delays](t, node, "/sync/delays").Capabilities
 		return slices.ContainsFunc(all, func(c site.Capability) bool { return !c.Failure.IsZero() })
 	}
 	chat.SetFailing(true)

@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/remote/remotetest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // waitForDecryption waits until a device can, or cannot, decrypt the secret of a connection that it holds.
@@ -34,7 +35,7 @@ func waitForDelays(t *testing.T, p *apptest.App, want map[string]int) {
 	t.Helper()
 	waittest.Equal(t, "the delayed work", fmt.Sprint(want), func() string {
 		got := map[string]int{}
-		for _, delay := range apptest.Get[site.Delays](t, p, "/sync/delays").Delays {
+		for _, delay := range apptest.Get[operations.Delays](t, p, "/sync/delays").Delays {
 			if _, wanted := want[delay.Key]; wanted && delay.Count != nil {
 				got[delay.Key] = *delay.Count
 			}

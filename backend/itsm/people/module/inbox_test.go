@@ -11,9 +11,9 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/mail/mailtest"
 	peopleservice "holdfast/backend/itsm/people/service"
-	"holdfast/backend/site"
 	"holdfast/backend/site/readmarks"
 )
 
@@ -164,7 +164,7 @@ func TestInboxIgnoresImportsAndWhatPrecedesTheUpgrade(t *testing.T) {
 	p.Comment(t, id, "notes", "Before")
 	p.Clock.Advance(time.Hour)
 	p.Services().ReadMarks.Since = p.Clock.Now()
-	p.ImportTable(t, "incident", "Title,Description\nImported,From another tool\n", site.ImportCorrections{})
+	p.ImportTable(t, "incident", "Title,Description\nImported,From another tool\n", imports.ImportCorrections{})
 	ben.WaitForText(t, "/tickets?view=all", "Imported")
 	expectInbox(t, ben)
 	p.Comment(t, id, "notes", "After")

@@ -10,8 +10,10 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/desktest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // memberNames returns the members that the page of a team shows.
@@ -50,7 +52,7 @@ func TestPrimaryTeamAndMembersFollowEachOther(t *testing.T) {
 func TestAPrimaryTeamAloneMakesAMember(t *testing.T) {
 	p := apptest.New(t)
 	network := p.Create(t, "team", apptest.Fields{"title": "Network"})
-	p.ImportTable(t, "person", "Name,Team\nEva Kern,Network\n", site.ImportCorrections{})
+	p.ImportTable(t, "person", "Name,Team\nEva Kern,Network\n", imports.ImportCorrections{})
 	if got := memberNames(t, p, network); got != "Eva Kern" || len(p.CommittedRecord(t, network).Refs(identity.FieldMembers)) > 0 {
 		t.Fatalf("the team's page shows %q", got)
 	}
@@ -89,7 +91,7 @@ func TestMembershipChangesShowOffline(t *testing.T) {
 	ben.GoOnline(t)
 	ben.Settle(t)
 	expect("Eva", "")
-	if review := apptest.Get[site.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
+	if review := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts"); review.Total > 0 {
 		t.Errorf("these wait for review: %+v", review)
 	}
 }

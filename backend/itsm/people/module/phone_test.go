@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/itsm/people/paging"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 func pagesOn(t *testing.T, phone *apptest.Phone) []peopleservice.PhonePage {
@@ -17,36 +18,36 @@ func pagesOn(t *testing.T, phone *apptest.Phone) []peopleservice.PhonePage {
 
 func TestAPhoneAcknowledgesOnlyTheEscalationThatItShowed(t *testing.T) {
 	ana, ben := leaderAndLaptop(t, nil)
-	phone := ana.OnPhone(ben.Actor().Person.String())
+	handset := ana.OnPhone(ben.Actor().Person.String())
 	acknowledgeNew := func() apptest.PhoneAction {
 		id := reportCritical(t, ana)
 		ana.Settle(t)
 		ana.Clock.Advance(time.Minute)
-		page := pagesOn(t, phone)[0]
+		page := pagesOn(t, handset)[0]
 		if page.Record.ID != id || page.Requester != "Eva" || page.Priority != "1" {
 			t.Fatalf("the newest page is %+v", page)
 		}
-		return phone.NewAction("acknowledge", id, apptest.Fields{"page": page.ID})
+		return handset.NewAction("acknowledge", id, apptest.Fields{"page": page.ID})
 	}
 	late, overtaken := acknowledgeNew(), acknowledgeNew()
 	ana.Clock.Advance(40 * time.Minute) // Ana is paged, and then Ben again
 	for range 2 {
-		result := phone.Send(t, late)
+		result := handset.Send(t, late)
 		incident := ana.Record(t, late.Record)
 		log := paging.Log(incident)
-		if result.State != site.PhoneCommitted || len(log) != 1 || incident.Ref("assignee") != ben.Actor().Person {
+		if result.State != phone.Committed || len(log) != 1 || incident.Ref("assignee") != ben.Actor().Person {
 			t.Fatalf("the action is %+v, and the log has %+v", result, log)
 		}
 	}
-	phone.Do(t, "acknowledge", late.Record, late.Input)
+	handset.Do(t, "acknowledge", late.Record, late.Input)
 
 	apptest.Post[any](t, ana, "/pages/"+overtaken.Record+"/acknowledge", nil)
-	phone.AssertRefused(t, overtaken.Path(), overtaken, "took this incident before")
+	handset.AssertRefused(t, overtaken.Path(), overtaken, "took this incident before")
 	ana.Clock.Advance(time.Minute)
 	ana.Set(t, overtaken.Record, "assignee", nil)
 	ana.Settle(t)
-	phone.AssertRefused(t, overtaken.Path(), overtaken, "no longer open")
-	if pages := pagesOn(t, phone); len(pages) != 1 {
+	handset.AssertRefused(t, overtaken.Path(), overtaken, "no longer open")
+	if pages := pagesOn(t, handset); len(pages) != 1 {
 		t.Errorf("want the page of the new escalation, got %+v", pages)
 	}
 }

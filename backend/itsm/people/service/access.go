@@ -12,17 +12,18 @@ import (
 	"holdfast/backend/itsm/access"
 	"holdfast/backend/itsm/monitoring/alert"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // PersonAccess is what a person can see and do under the published configuration.
 type PersonAccess struct {
-	Active  bool             `json:"active" doc:"an inactive person has no rights, whatever their roles and teams"`
-	Roles   []HeldRole       `json:"roles"`
-	Areas   []site.RightArea `json:"areas" doc:"every right; its holders are limited to the person's roles"`
-	Teams   []Membership     `json:"teams"`
-	Sites   []string         `json:"sites" doc:"the codes of the sites whose records the person's desktops receive"`
-	Devices []UsedDevice     `json:"devices" doc:"without revoked ones"`
-	Tokens  []HeldToken      `json:"tokens" doc:"the API tokens that act as the person"`
+	Active  bool                   `json:"active" doc:"an inactive person has no rights, whatever their roles and teams"`
+	Roles   []HeldRole             `json:"roles"`
+	Areas   []configedit.RightArea `json:"areas" doc:"every right; its holders are limited to the person's roles"`
+	Teams   []Membership           `json:"teams"`
+	Sites   []string               `json:"sites" doc:"the codes of the sites whose records the person's desktops receive"`
+	Devices []UsedDevice           `json:"devices" doc:"without revoked ones"`
+	Tokens  []HeldToken            `json:"tokens" doc:"the API tokens that act as the person"`
 }
 
 // AccessOrigin says how a person got a role or a membership. Both may be true.
@@ -75,7 +76,7 @@ func BuildPersonAccess(ctx context.Context, r *site.ReadContext, id string) (Per
 	}
 	roles, keys := r.Desk.Rulebook().Policy, person.Texts(identity.FieldRoles)
 	access := PersonAccess{
-		Active: identity.IsActive(person), Roles: []HeldRole{}, Areas: r.RightAreas(roles), Teams: memberships(r, person),
+		Active: identity.IsActive(person), Roles: []HeldRole{}, Areas: configedit.RightAreas(r.Kinds, roles), Teams: memberships(r, person),
 		Sites: []string{}, Tokens: heldTokens(r, person.ID),
 	}
 	for _, key := range keys {

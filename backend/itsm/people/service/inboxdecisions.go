@@ -13,6 +13,7 @@ import (
 	knowledgeservice "holdfast/backend/itsm/knowledge/service"
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // directApprovalsMax limits the direct approvals in the inbox to the oldest, because everybody with an approver's role has the same ones.
@@ -64,7 +65,7 @@ func (in *inboxReader) decisions(ctx context.Context) (decisions, error) {
 			all.add(*about, notification.Approval, article.Origin(trait.FieldStatus).Edit.String())
 		}
 	}
-	review, err := site.ListConflicts(ctx, in.ReadContext, &site.ReviewInput{Mine: true})
+	review, err := conflict.List(ctx, conflict.For(in.Services), &conflict.ReviewInput{Mine: true})
 	for _, work := range review.DoubleWork {
 		if len(work.Records) > 0 {
 			first := work.Records[0]

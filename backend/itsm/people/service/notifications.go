@@ -17,6 +17,7 @@ import (
 	"holdfast/backend/itsm/people/notification"
 	"holdfast/backend/itsm/people/rota"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // Notifications holds the user's recent notifications and their preferences.
@@ -27,7 +28,7 @@ type Notifications struct {
 	News   []Notification           `json:"news" doc:"notifications of the last day, newest first, one per record; SLA notices are at /clock-notices"`
 	Pages  []OpenPage               `json:"pages" doc:"the user's on-call pages that nobody has acknowledged, oldest incident first"`
 
-	Conflict *site.ConflictNotice `json:"conflict,omitempty" doc:"the open sync conflict that went to the user last"`
+	Conflict *conflict.ConflictNotice `json:"conflict,omitempty" doc:"the open sync conflict that went to the user last"`
 }
 
 // Notification is the newest notification about one record.
@@ -78,7 +79,7 @@ func ListNotifications(ctx context.Context, r *site.ReadContext) (Notifications,
 	}
 	slices.SortStableFunc(all.News, func(a, b Notification) int { return b.At.Compare(a.At) })
 	var err error
-	all.Conflict, err = site.NewestConflict(ctx, r.Services, r.AsOf)
+	all.Conflict, err = conflict.Newest(ctx, conflict.For(r.Services), r.AsOf)
 	return all, err
 }
 

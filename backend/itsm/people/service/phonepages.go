@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // phonePagesMax bounds the download during an alert storm.
@@ -68,7 +69,7 @@ func phonePage(r *site.ReadContext, page paging.Page) PhonePage {
 }
 
 // AcknowledgeFromPhone acknowledges the page that a phone showed, possibly hours ago.
-func AcknowledgeFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneAcknowledgement) error {
+func AcknowledgeFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneAcknowledgement) error {
 	page, err := site.ParseID(in.Page)
 	if err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
@@ -100,7 +101,7 @@ func TestAnAssetMovesWithEverythingAndCountsOnce(t *testing.T) {
 			return slices.Contains(linked, incident) && slices.Contains(linked, router) && p.Record(t, disk).Ref("parent") == state.ID &&
 				len(devices) == 2 && slices.Contains(devices, state.ID) && slices.Contains(devices, uuid.MustParse(router))
 		})
-		view := apptest.Get[site.RecordDetail](t, p, "/records/"+server)
+		view := apptest.Get[api.RecordDetail](t, p, "/records/"+server)
 		if row, _ := p.Tables().Row(state.ID); view.Site != code || len(view.DuplicateOf) > 0 || row.Conflicts > 0 ||
 			state.Text("status") != "in_use" || state.Text("location") != "" {
 			t.Errorf("at %s, the asset is %+v", code, view)
@@ -186,9 +187,9 @@ func TestAMovedAssetIsImportedOnce(t *testing.T) {
 	p := apptest.New(t)
 	addParis(t, p)
 	const table = "Name,Class,Asset tag\npc,Laptop,T-1\n"
-	p.ImportTable(t, "asset", table, site.ImportCorrections{})
+	p.ImportTable(t, "asset", table, imports.ImportCorrections{})
 	p.Settle(t)
 	move(t, p, "PAR", p.Tables().For("asset").Matching(nil)[0].String())
-	p.ImportTable(t, "asset", table+"other,Laptop,T-2\n", site.ImportCorrections{})
+	p.ImportTable(t, "asset", table+"other,Laptop,T-2\n", imports.ImportCorrections{})
 	assertAssetCount(t, p, 2)
 }

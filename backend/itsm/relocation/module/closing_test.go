@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/itsm/relocation/service"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
 )
 
@@ -94,9 +94,9 @@ func TestAClosedOrArchivedSiteTakesNoDevicesOrMoves(t *testing.T) {
 	for _, how := range []string{"closed", "archived"} {
 		t.Run(how, func(t *testing.T) {
 			p := apptest.New(t, apptest.Joinable())
-			paris, request := addParis(t, p), site.InviteRequest{Role: "desktop", Site: "PAR", Hours: 1}
+			paris, request := addParis(t, p), operations.InviteRequest{Role: "desktop", Site: "PAR", Hours: 1}
 			unused := waittest.For(t, "an invitation", func() (string, bool) {
-				invite, err := p.Services().Sync.Invite(t.Context(), request)
+				invite, err := p.Parts().Cluster.Invite(t.Context(), request)
 				return invite.Text, err == nil
 			})
 			if how == "closed" {
@@ -105,7 +105,7 @@ func TestAClosedOrArchivedSiteTakesNoDevicesOrMoves(t *testing.T) {
 				p.Edit(t, paris, fields{"op": "archive"})
 			}
 			p.Settle(t)
-			if _, err := p.Services().Sync.Invite(t.Context(), request); !fault.Is(err, fault.Conflict) {
+			if _, err := p.Parts().Cluster.Invite(t.Context(), request); !fault.Is(err, fault.Conflict) {
 				t.Errorf("inviting gives %v", err)
 			}
 			_, err := p.OpenFolder(t, t.TempDir()).Join(t.Context(), api.JoinOptions{Invite: unused, Person: "Dora"})

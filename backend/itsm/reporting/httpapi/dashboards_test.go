@@ -11,30 +11,33 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/itsm/reporting/httpapi"
 	reportingservice "holdfast/backend/itsm/reporting/service"
 	"holdfast/backend/service/metrics"
-	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
-// editedMeanwhile saves an invalid file to the draft just before it is published, as another window could.
-type editedMeanwhile struct{ site.Configuration }
+func save(t *testing.T, p *apptest.App, draft configedit.Repository, d metrics.Dashboard) (reportingservice.DashboardSaved, error) {
+	return reportingservice.SaveDashboard(t.Context(), p.Services().NewReadContext(), draft, d.Key, d)
+}
 
-func (c editedMeanwhile) Publish(ctx context.Context, message string) (site.Publication, error) {
+// editedMeanwhile saves an invalid file to the draft just before it is published, as another window could.
+type editedMeanwhile struct{ configedit.Repository }
+
+func (c editedMeanwhile) Publish(ctx context.Context, message string) (configedit.Publication, error) {
 	if _, err := c.Edit(ctx, "dashboards/broken.yaml", "label: [", ""); err != nil {
-		return site.Publication{}, err
+		return configedit.Publication{}, err
 	}
-	return c.Configuration.Publish(ctx, message)
+	return c.Repository.Publish(ctx, message)
 }
 
 func TestARefusedDashboardIsNotReportedAsPublished(t *testing.T) {
-	services := apptest.New(t).Services()
+	p := apptest.New(t)
 	dashboard := metrics.Dashboard{Key: "desk", Label: "Desk", Period: "month", Tiles: []metrics.Tile{{Figure: "created"}}}
-	if saved, err := httpapi.SaveDashboard(t.Context(), services, dashboard); err != nil || !saved.Published {
+	if saved, err := save(t, p, p.Parts().Config, dashboard); err != nil || !saved.Published {
 		t.Fatalf("a valid dashboard gives %+v, %v", saved, err)
 	}
-	services.Config, dashboard.Label = editedMeanwhile{services.Config}, "Service desk"
-	if saved, err := httpapi.SaveDashboard(t.Context(), services, dashboard); err != nil || saved.Published {
+	dashboard.Label = "Service desk"
+	if saved, err := save(t, p, editedMeanwhile{p.Parts().Config}, dashboard); err != nil || saved.Published {
 		t.Errorf("a refused publication gives %+v, %v", saved, err)
 	}
 }
@@ -42,7 +45,7 @@ func TestARefusedDashboardIsNotReportedAsPublished(t *testing.T) {
 // dashboardFiles returns the paths of the draft's dashboards.
 func dashboardFiles(t *testing.T, p *apptest.App) (paths []string) {
 	t.Helper()
-	status, err := p.Services().Config.Status(t.Context())
+	status, err := p.Parts().Config.Status(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,7 +95,7 @@ func TestADashboardIsNotSavedUnlessEveryTileCanBeComputed(t *testing.T) {
 		{Figure: "created", Period: "soon"},
 	} {
 		dashboard := metrics.Dashboard{Key: "desk", Label: "Desk", Period: "30d", Tiles: []metrics.Tile{{Figure: "sla"}, tile}}
-		if _, err := httpapi.SaveDashboard(t.Context(), p.Services(), dashboard); err == nil || !strings.Contains(err.Error(), "Tile 2 (") {
+		if _, err := save(t, p, p.Parts().Config, dashboard); err == nil || !strings.Contains(err.Error(), "Tile 2 (") {
 			t.Errorf("%+v gives %v", tile, err)
 		}
 	}
@@ -114,7 +117,7 @@ func TestABasicDashboardFileRejectsWhatOlderReleasesWould(t *testing.T) {
 		"period: 30d\ntiles: [{figure: sla, where: ['priority!=1']}]":             false,
 	} {
 		before, _ := p.Services().Config.File(t.Context(), path, "")
-		result, err := p.Services().Config.Edit(t.Context(), path, "label: Desk\n"+text, before.Commit)
+		result, err := p.Parts().Config.Edit(t.Context(), path, "label: Desk\n"+text, before.Commit)
 		if err != nil || (len(result.Problems) == 0) != accepted {
 			t.Errorf("%q gives %+v, %v", text, result.Problems, err)
 		}
@@ -122,9 +125,9 @@ func TestABasicDashboardFileRejectsWhatOlderReleasesWould(t *testing.T) {
 }
 
 func TestEveryTileOfTheBuiltInDashboardsCanBeComputed(t *testing.T) {
-	services := apptest.New(t).Services()
+	p := apptest.New(t)
 	for _, dashboard := range metrics.DefaultDashboards() {
-		if _, err := httpapi.SaveDashboard(t.Context(), services, dashboard); err != nil {
+		if _, err := save(t, p, p.Parts().Config, dashboard); err != nil {
 			t.Errorf("%s: %v", dashboard.Key, err)
 		}
 	}

@@ -14,15 +14,15 @@ import (
 func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodGet, "/dashboards", "list-dashboards", "List the dashboards. /reports computes the metrics of their tiles",
-		web.WithoutInput(s, reportingservice.ListDashboards),
+		web.WithoutInput(s.WithParts(), listDashboards),
 	)
 	web.Handle(
 		router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Save a dashboard in the configuration",
-		web.WithReadContext(s, saveDashboard),
+		web.WithReadContext(s.WithParts(), saveDashboard),
 	)
 	web.Handle(
 		router, http.MethodPost, "/dashboards/{key}/delete", "delete-dashboard", "Delete a dashboard, or reset a built-in one",
-		web.WithReadContext(s, deleteDashboard),
+		web.WithReadContext(s.WithParts(), deleteDashboard),
 	)
 
 	web.Handle(

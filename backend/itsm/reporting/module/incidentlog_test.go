@@ -101,7 +101,7 @@ func TestMetricsEqualThoseStraightFromTheLog(t *testing.T) {
 		policy += fmt.Sprintf("  - {priority: \"%d\", resolution: %.0f hours}\n", priority+1, resolutionTarget.Hours())
 	}
 	before, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
-	if _, err := p.Services().Config.Edit(t.Context(), before.Path, policy, before.Commit); err != nil {
+	if _, err := p.Parts().Config.Edit(t.Context(), before.Path, policy, before.Commit); err != nil {
 		t.Fatal(err)
 	}
 	p.Publish(t)

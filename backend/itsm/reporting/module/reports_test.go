@@ -39,7 +39,8 @@ func TestSLAMetricsTargetsAndImprovements(t *testing.T) {
 	apptest.AssertContains(t, p.Body(t, "/reports/created?where=team=Netwrok"), "The field team has no value")
 	file, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
 	effects, err := ticketservice.PreviewSLAs(
-		t.Context(), p.Services(), file.Path, regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"),
+		t.Context(), p.Services(), p.Parts().Config, file.Path,
+		regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"),
 		false,
 	)
 	if err != nil || *effects.Past.Kept != 100 || *effects.Past.Would != 50 {

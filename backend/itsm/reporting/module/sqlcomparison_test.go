@@ -15,7 +15,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testinput"
-	"holdfast/backend/site"
+	"holdfast/backend/exchange/imports"
 )
 
 // This file compares reports with SQLite's results over CSV exports. It uses no code or type of the report builder.
@@ -101,8 +101,8 @@ fields:
 			tags(), often("%.2f", 900*random.Float64()), day(0), day(1),
 		}, ",") + "\n"
 	}
-	p.ImportTable(t, "incident", tickets, site.ImportCorrections{})
-	p.ImportTable(t, "asset", assets, site.ImportCorrections{})
+	p.ImportTable(t, "incident", tickets, imports.ImportCorrections{})
+	p.ImportTable(t, "asset", assets, imports.ImportCorrections{})
 	apptest.AssertContains(t, p.ReportText(t, "count")+p.ReportText(t, "count?kind=asset"), "|400||400|")
 	for i, person := range people[:9] {
 		p.Set(t, person, "department", []string{"Sales", "R&D", "Legal"}[i%3])

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/format/budget"
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
 // DashboardList lists the dashboards for the user's roles, or all of them if the user may publish configuration.
@@ -32,8 +33,8 @@ type DashboardSaved struct {
 
 // ListDashboards returns the default, published and valid draft dashboards that the user may see. For the same key, the later of these
 // wins, so that edits show at once, even offline.
-func ListDashboards(ctx context.Context, r *site.ReadContext) (DashboardList, error) {
-	drafted, draftErr := DraftDashboards(ctx, r)
+func ListDashboards(ctx context.Context, r *site.ReadContext, draft configedit.Repository) (DashboardList, error) {
+	drafted, draftErr := DraftDashboards(ctx, draft)
 	mayPublish, err := r.Desk.Has(r.Actor.Person, policy.ConfigPublish)
 	all, list := metrics.DefaultDashboards(), DashboardList{Dashboards: []metrics.Dashboard{}, Stored: []string{}}
 	for _, dashboard := range all {
@@ -66,16 +67,16 @@ func IndexOfDashboard(dashboards []metrics.Dashboard, key string) int {
 }
 
 // DraftDashboards returns the valid dashboards of the configuration draft.
-func DraftDashboards(ctx context.Context, r *site.ReadContext) (dashboards []metrics.Dashboard, err error) {
-	status, err := r.Config.Status(ctx)
+func DraftDashboards(ctx context.Context, draft configedit.Repository) (dashboards []metrics.Dashboard, err error) {
+	status, err := draft.Status(ctx)
 	for _, info := range status.Files {
 		dashboard := metrics.Dashboard{Key: config.KeyOf(info.Path)}
 		basic, extended := config.DashboardPaths(dashboard.Key)
-		isExtended := func(file site.ConfigFileInfo) bool { return file.Path == extended }
+		isExtended := func(file configedit.ConfigFileInfo) bool { return file.Path == extended }
 		if !isExtended(info) && (info.Path != basic || slices.ContainsFunc(status.Files, isExtended)) {
 			continue
 		}
-		file, err := r.Config.File(ctx, info.Path, "")
+		file, err := draft.File(ctx, info.Path, "")
 		if err == nil && budget.UnmarshalYAML([]byte(file.Text), &dashboard) == nil && dashboard.Validate() == nil &&
 			(isExtended(info) || config.IsBasicDashboard(dashboard)) {
 			dashboards = append(dashboards, dashboard)
@@ -86,18 +87,20 @@ func DraftDashboards(ctx context.Context, r *site.ReadContext) (dashboards []met
 
 // WriteDashboardFiles writes files to the configuration draft, and removes those without content. It also publishes the draft, unless that
 // has other edits or the user may not publish.
-func WriteDashboardFiles(ctx context.Context, r *site.ReadContext, message string, edits []config.FileEdit) (DashboardSaved, error) {
-	status, err := r.Config.Status(ctx)
+func WriteDashboardFiles(
+	ctx context.Context, draft configedit.Repository, message string, edits []config.FileEdit,
+) (DashboardSaved, error) {
+	status, err := draft.Status(ctx)
 	if err != nil {
 		return DashboardSaved{}, err
 	}
 	edited := false
 	for _, edit := range edits {
-		before, _ := r.Config.File(ctx, edit.Path, "") // a new dashboard has no file yet
+		before, _ := draft.File(ctx, edit.Path, "") // a new dashboard has no file yet
 		if before.Text == edit.Content {
 			continue
 		}
-		if _, err := r.Config.Edit(ctx, edit.Path, edit.Content, before.Commit); err != nil {
+		if _, err := draft.Edit(ctx, edit.Path, edit.Content, before.Commit); err != nil {
 			return DashboardSaved{}, err
 		}
 		edited = true
@@ -105,7 +108,7 @@ func WriteDashboardFiles(ctx context.Context, r *site.ReadContext, message strin
 	if !edited || status.Draft.Changed > 0 {
 		return DashboardSaved{status.Draft.Changed == 0}, nil
 	}
-	publication, err := r.Config.Publish(ctx, message)
+	publication, err := draft.Publish(ctx, message)
 	if fault.Is(err, fault.Forbidden) {
 		return DashboardSaved{}, nil
 	}
@@ -116,7 +119,7 @@ func WriteDashboardFiles(ctx context.Context, r *site.ReadContext, message strin
 // SaveDashboard validates a dashboard and writes it to the configuration. One that needs the extended file leaves its basic file as it is,
 // so that devices with an older release keep the last version that they can show.
 func SaveDashboard(
-	ctx context.Context, r *site.ReadContext, key string, dashboard metrics.Dashboard,
+	ctx context.Context, r *site.ReadContext, draft configedit.Repository, key string, dashboard metrics.Dashboard,
 ) (DashboardSaved, error) {
 	text, err := yaml.Marshal(dashboard)
 	if err := cmp.Or(checkDashboard(ctx, r, dashboard), err); err != nil {
@@ -127,12 +130,12 @@ func SaveDashboard(
 	if config.IsBasicDashboard(dashboard) {
 		edits = []config.FileEdit{{Path: basic, Content: string(text)}, {Path: extended}}
 	}
-	return WriteDashboardFiles(ctx, r, "Dashboard "+dashboard.Label, edits)
+	return WriteDashboardFiles(ctx, draft, "Dashboard "+dashboard.Label, edits)
 }
 
 // DeleteDashboard removes a dashboard's files from the configuration. It fails with fault.NotFound if there are none.
-func DeleteDashboard(ctx context.Context, r *site.ReadContext, key string) (DashboardSaved, error) {
-	drafted, err := DraftDashboards(ctx, r)
+func DeleteDashboard(ctx context.Context, draft configedit.Repository, key string) (DashboardSaved, error) {
+	drafted, err := DraftDashboards(ctx, draft)
 	if err != nil {
 		return DashboardSaved{}, err
 	}
@@ -144,6 +147,6 @@ func DeleteDashboard(ctx context.Context, r *site.ReadContext, key string) (Dash
 	}
 	basic, extended := config.DashboardPaths(key)
 	return WriteDashboardFiles(
-		ctx, r, "Delete dashboard "+drafted[at].Label, []config.FileEdit{{Path: basic}, {Path: extended}},
+		ctx, draft, "Delete dashboard "+drafted[at].Label, []config.FileEdit{{Path: basic}, {Path: extended}},
 	)
 }

@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/reporting"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // ReportFile describes the file of a metric or of the service report.
@@ -110,7 +111,7 @@ func WriteReport(ctx context.Context, r *site.ReadContext, in *ReportFile, local
 }
 
 func (c *fileContent) writePDF(to *bytes.Buffer, r *site.ReadContext, localizer site.Localizer) error {
-	letterhead, err := r.Letterhead(c.title, "", localizer)
+	letterhead, err := print.For(r.Services).Letterhead(c.title, "", localizer)
 	if err != nil {
 		return err
 	}

@@ -91,7 +91,7 @@ func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodPost, "/config/effects", "config-effects",
 		"Preview how the draft configuration, with one unsaved file, would affect open tickets",
-		web.WithReadContext(s, previewSLAImpact),
+		web.WithReadContext(s.WithParts(), previewSLAImpact),
 	)
 
 	web.Handle(

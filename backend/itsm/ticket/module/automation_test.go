@@ -24,7 +24,7 @@ func TestRuleDryRunsOnOldTicketsAndActsOnceOnNewOnes(t *testing.T) {
 	before := p.ReportIncident(t)
 	p.AwaitLists(t.Context())
 	const file = "automation/signal.yaml"
-	dryRun, err := p.Services().Config.DryRunRule(t.Context(), file, routingRule, false)
+	dryRun, err := p.Parts().Config.DryRunRule(t.Context(), file, routingRule, false)
 	if err != nil || dryRun.Records != 1 || dryRun.Matched != 1 || dryRun.Examples[0].ID != before.String() {
 		t.Errorf("the ticket from before is met %+v, %v; want once", dryRun, err)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 func TestApplyingAParkedConversionKeepsTheStatus(t *testing.T) {
@@ -27,14 +28,14 @@ func TestApplyingAParkedConversionKeepsTheStatus(t *testing.T) {
 		ana.WaitCommitted(t)
 		ben.GoOnline(t)
 		ben.WaitCommitted(t)
-		parked := apptest.Get[site.ConflictReview](t, ben, "/conflicts?mine=true").Parked
+		parked := apptest.Get[conflict.ConflictReview](t, ben, "/conflicts?mine=true").Parked
 		if len(parked) != 1 {
 			t.Fatalf("%v: the conflicts are %+v", c, parked)
 		}
 		apptest.Post[site.Ref](t, ben, "/sync/retry", apptest.Fields{"edit": parked[0].Edit})
 		ben.WaitCommitted(t)
 		ben.RequireStatus(t, converted, "on_hold")
-		parked = apptest.Get[site.ConflictReview](t, ben, "/conflicts?mine=true").Parked
+		parked = apptest.Get[conflict.ConflictReview](t, ben, "/conflicts?mine=true").Parked
 		if reason := ben.Record(t, converted).Text("hold_reason"); reason != "No toner" || len(parked) > 0 {
 			t.Errorf("%v: the reason is %q, and the conflicts are %+v", c, reason, parked)
 		}

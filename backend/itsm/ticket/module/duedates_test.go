@@ -45,7 +45,7 @@ func TestDueDatesFollowAPublishedSLA(t *testing.T) {
 		t.Fatal(err)
 	}
 	quicker := strings.Replace(file.Text, "first_response: 15 minutes", "first_response: 5 minutes", 1)
-	if _, err := p.Services().Config.Edit(t.Context(), "sla/standard.yaml", quicker, file.Commit); err != nil {
+	if _, err := p.Parts().Config.Edit(t.Context(), "sla/standard.yaml", quicker, file.Commit); err != nil {
 		t.Fatal(err)
 	}
 	p.Publish(t)

@@ -16,6 +16,7 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 	"holdfast/backend/web"
 )
 
@@ -42,7 +43,7 @@ func (c *technician) sendTwice(name, id string, input apptest.Fields, file ...by
 	action := c.phone.NewAction(name, id, input)
 	c.phone.Upload(c.t, action, file)
 	for range 2 {
-		if result := c.phone.Send(c.t, action); result.State != site.PhoneCommitted {
+		if result := c.phone.Send(c.t, action); result.State != phone.Committed {
 			c.t.Fatalf("%s is %s: %v", name, result.State, result.Detail)
 		}
 	}
@@ -83,7 +84,7 @@ func (c *technician) arrive(job string) (visitID string) {
 
 func (c *technician) set(id, field string, value, saw any) {
 	c.t.Helper()
-	c.sendTwice("set", id, apptest.Fields{"field": field, "value": value, "saw": site.SeenValue{Value: saw, Seen: []string{}}})
+	c.sendTwice("set", id, apptest.Fields{"field": field, "value": value, "saw": phone.SeenValue{Value: saw, Seen: []string{}}})
 }
 
 func TestPhoneVisitArrivesOnceWithAValidSignature(t *testing.T) {
@@ -267,7 +268,7 @@ func TestPhoneWorkOnAJobThatChangedMeanwhile(t *testing.T) {
 	c.sendTwice("transition", merged, start)
 	p.RequireStatus(t, c.job, "new") // as from a laptop, the merge target keeps its status
 	decided := p.Record(t, closed).Text("status")
-	if result := c.phone.Send(t, c.phone.NewAction("transition", closed, start)); result.State != site.PhoneCommitted {
+	if result := c.phone.Send(t, c.phone.NewAction("transition", closed, start)); result.State != phone.Committed {
 		t.Errorf("starting work on the closed ticket is %s", result.State)
 	}
 	p.RequireStatus(t, closed, decided) // a decision stands against a start, without a conflict
@@ -333,7 +334,7 @@ func TestPhoneVisitStartsWorkOnlyOnANewTicket(t *testing.T) {
 
 func TestAConflictSaysWhichValueCameFromAPhone(t *testing.T) {
 	c := newTechnician(t)
-	saw := site.SeenValue{Value: "Gate 2", Seen: []string{c.desktop.Record(t, c.job).Created.Edit.String()}}
+	saw := phone.SeenValue{Value: "Gate 2", Seen: []string{c.desktop.Record(t, c.job).Created.Edit.String()}}
 	c.sendTwice("set", c.job, apptest.Fields{"field": "location", "value": "Gate 3", "saw": saw})
 	c.desktop.CommitEdit(t, c.job, apptest.Fields{"op": "set", "field": "location", "value": "Reception", "seen": saw.Seen})
 	fields := c.onPhone(c.job).Fields

@@ -12,6 +12,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
+	"holdfast/backend/site/phone"
 )
 
 // statusStep is a change of status with the text that explains it.
@@ -80,12 +82,12 @@ func TestAPhoneActionIsJudgedByWhatItsAuthorSaw(t *testing.T) {
 					action := c.phone.NewAction("transition", c.job, input)
 					c.colleagueTakes(theirs[actsAfter:]...)
 
-					want, wantResult := mine, site.PhoneCommitted
+					want, wantResult := mine, phone.Committed
 					if onlyStarted := from == "new" && slices.Equal(theirs, []statusStep{work}); len(theirs) > 0 && !onlyStarted {
 						// Online, the same step before the colleague's steps would have left no trace.
 						isRepeated := actsAfter == 0 && theirs[0] == mine
 						if want = theirs[len(theirs)-1]; want != mine && !isRepeated && (from != "new" || mine != work) {
-							wantResult = site.PhoneParked
+							wantResult = phone.Parked
 						}
 					}
 					result, state := c.phone.Send(t, action).State, c.desktop.CommittedRecord(t, c.job)
@@ -113,7 +115,7 @@ func TestAPhonesTransitionOutlastsItsRemovalFromTheWorkflow(t *testing.T) {
 	c.desktop.Settle(t)
 	action := c.phone.NewAction("transition", c.job, apptest.Fields{"from": "new", "to": "lab", "seen": c.seenNow(c.job, "status")})
 	publish("")
-	if result := c.phone.Send(t, action); result.State != site.PhoneCommitted {
+	if result := c.phone.Send(t, action); result.State != phone.Committed {
 		t.Fatalf("the action is %+v", result)
 	}
 	c.desktop.RequireStatus(t, c.job, "lab")
@@ -125,7 +127,7 @@ func TestARequestersReplyFromAPhoneLiftsOnlyAnEarlierHold(t *testing.T) {
 	c.colleagueTakes(statusStep{to: "in_progress"})
 	early := c.phone.NewAction("reply", c.job, apptest.Fields{"text": "Any news?"})
 	c.colleagueTakes(statusStep{"on_hold", "Which room?"})
-	if result := c.phone.Send(t, early); result.State != site.PhoneCommitted {
+	if result := c.phone.Send(t, early); result.State != phone.Committed {
 		t.Errorf("the reply is %s", result.State)
 	}
 	c.desktop.RequireStatus(t, c.job, "on_hold")
@@ -210,7 +212,7 @@ func TestSuccessiveDecisionsOnAPhoneWaitAsOneConflict(t *testing.T) {
 		}
 		c.desktop.Settle(t)
 		apptest.AssertContains(t, fmt.Sprint(apptest.PhoneData[any](t, c.phone, "jobs")), "holdReason:Do not touch")
-		cards := apptest.Get[site.ConflictReview](t, c.desktop, "/conflicts").Parked
+		cards := apptest.Get[conflict.ConflictReview](t, c.desktop, "/conflicts").Parked
 		if len(cards) != 1 {
 			t.Fatalf("%v gives %d conflicts", steps, len(cards))
 		}
@@ -250,12 +252,12 @@ func TestAPhoneLearnsThatItsConflictWasSettled(t *testing.T) {
 		})
 		c.colleagueTakes(statusStep{"on_hold", "Do not touch"})
 		for _, isSettled := range []bool{false, true} {
-			if result := c.phone.Send(t, action); result.State != site.PhoneParked || result.Settled != isSettled {
+			if result := c.phone.Send(t, action); result.State != phone.Parked || result.Settled != isSettled {
 				t.Fatalf("%s: the action is %+v, want it settled: %t", choice, result, isSettled)
 			}
 			c.desktop.Settle(t)
-			for _, card := range apptest.Get[site.ConflictReview](t, c.desktop, "/conflicts").Parked {
-				items := []site.SettlementRequest{{Choice: choice, Edit: card.Edit}}
+			for _, card := range apptest.Get[conflict.ConflictReview](t, c.desktop, "/conflicts").Parked {
+				items := []conflict.SettlementRequest{{Choice: choice, Edit: card.Edit}}
 				apptest.Post[any](t, c.desktop, "/conflicts/settle", apptest.Fields{"items": items})
 			}
 			c.desktop.WaitCommitted(t)

@@ -9,9 +9,12 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
+	"holdfast/backend/site/phone"
 )
 
 // offlineSteps returns the unsent actions that take the job through statuses.
@@ -35,10 +38,10 @@ func (c *technician) sendExpecting(state string, actions ...apptest.PhoneAction)
 	}
 }
 
-func (c *technician) onlyCard() site.ParkedEdit {
+func (c *technician) onlyCard() conflict.ParkedEdit {
 	c.t.Helper()
 	c.desktop.Settle(c.t)
-	cards := apptest.Get[site.RecordDetail](c.t, c.desktop, "/records/"+c.job).Parked
+	cards := apptest.Get[api.RecordDetail](c.t, c.desktop, "/records/"+c.job).Parked
 	if len(cards) != 1 {
 		c.t.Fatalf("the job has the cards %+v, want one", cards)
 	}
@@ -46,7 +49,7 @@ func (c *technician) onlyCard() site.ParkedEdit {
 }
 
 func (c *technician) settleCard(choice string) {
-	items := []site.SettlementRequest{{Choice: choice, Edit: c.onlyCard().Edit}}
+	items := []conflict.SettlementRequest{{Choice: choice, Edit: c.onlyCard().Edit}}
 	apptest.Post[any](c.t, c.desktop, "/conflicts/settle", apptest.Fields{"items": items})
 	c.desktop.WaitCommitted(c.t)
 }
@@ -70,7 +73,7 @@ func TestAPhonesRemovedTransitionTakesNoDetour(t *testing.T) {
 		c.job = c.desktop.CreateIncident(t, apptest.Fields{"service": service})
 		actions := c.offlineSteps(step)
 		c.rewriteWorkflow(`  - from: new\n    to: `+removed+`\n.*\n`, "")
-		c.sendExpecting(site.PhoneCommitted, actions...)
+		c.sendExpecting(phone.Committed, actions...)
 		c.desktop.RequireStatus(t, c.job, step.to)
 	}
 }
@@ -86,7 +89,7 @@ func TestAPhonesRemovedStatusWaitsWithItsReply(t *testing.T) {
 		"from": "new", "to": "lab", "with": apptest.Fields{"hold_reason": "Parts"}, "seen": c.seenNow(c.job, "status"),
 	})
 	c.rewriteWorkflow(".* lab,.*\n", "")
-	c.sendExpecting(site.PhoneParked, decision, c.phone.NewAction("reply", c.job, apptest.Fields{"text": "It is in the lab"}))
+	c.sendExpecting(phone.Parked, decision, c.phone.NewAction("reply", c.job, apptest.Fields{"text": "It is in the lab"}))
 	apptest.AssertContains(t, c.onlyCard().Reason.Sentence.String(), "removed from the workflow")
 	apptest.AssertContains(t, fmt.Sprint(c.onlyCard().Proposed), "[Lab]")
 	apptest.AssertContains(t, c.desktop.Body(t, "/tickets/"+c.job), ": Parts")
@@ -100,7 +103,7 @@ func TestAPhonesReplyWaitsWithItsDecision(t *testing.T) {
 		actions := c.offlineSteps(statusStep{"resolved", "Fixed"})
 		actions = append(actions, c.phone.NewAction("reply", c.job, apptest.Fields{"text": "It is resolved"}))
 		c.colleagueTakes(statusStep{"on_hold", "Stop"})
-		c.sendExpecting(site.PhoneParked, actions...)
+		c.sendExpecting(phone.Parked, actions...)
 		c.requireReplies(0)
 		c.phone.Do(t, "reply", c.job, apptest.Fields{"text": "We are checking", "sawConflict": true})
 		c.settleCard(choice)
@@ -118,7 +121,7 @@ func TestAnAppliedDecisionKeepsNoFieldOfTheOther(t *testing.T) {
 		c.job = c.desktop.CreateIncident(t, apptest.Fields{"service": service})
 		actions := c.offlineSteps(mine)
 		c.desktop.CommitEdit(t, c.job, theirs)
-		c.sendExpecting(site.PhoneParked, actions...)
+		c.sendExpecting(phone.Parked, actions...)
 		c.settleCard("apply")
 		state := c.desktop.CommittedRecord(t, c.job)
 		apptest.AssertContains(t, state.Text(reasonFields[mine.to]), mine.text)
@@ -161,7 +164,7 @@ func TestACardShowsTheFinalDecision(t *testing.T) {
 		reply.At = actions[0].At.Add(time.Millisecond)
 		actions = slices.Insert(actions, 1, reply)
 		c.colleagueTakes(theirs)
-		c.sendExpecting(site.PhoneParked, actions...)
+		c.sendExpecting(phone.Parked, actions...)
 		card := c.onlyCard()
 		apptest.AssertOmits(t, fmt.Sprint(card.Texts, card.Proposed, card.Options.Form), "hold_reason")
 		apptest.AssertContains(t, fmt.Sprint(card.Options.Form, card.Options.Refusal.String()), shown)
@@ -176,15 +179,15 @@ func TestAHoldThatThePhoneHasEndedLeavesNoCard(t *testing.T) {
 		actions := c.offlineSteps(hold, work, statusStep{"resolved", "Fixed"})
 		c.colleagueTakes(theirs...)
 		c.phone.Send(t, actions[0])
-		c.sendExpecting(site.PhoneCommitted, actions[1], actions[1])
+		c.sendExpecting(phone.Committed, actions[1], actions[1])
 		c.desktop.RequireStatus(t, c.job, theirs[len(theirs)-1].to)
-		cards := apptest.Get[site.RecordDetail](t, c.desktop, "/records/"+c.job).Parked
-		if result := c.phone.Send(t, actions[0]); len(cards) > 0 || result.State == site.PhoneParked && !result.Settled {
+		cards := apptest.Get[api.RecordDetail](t, c.desktop, "/records/"+c.job).Parked
+		if result := c.phone.Send(t, actions[0]); len(cards) > 0 || result.State == phone.Parked && !result.Settled {
 			t.Errorf("against %v, the hold is %+v with the cards %+v", theirs, result, cards)
 		}
 		apptest.AssertContains(t, c.desktop.Body(t, "/records/"+c.job+"/history"), "Parts")
 		if theirs[0] != work {
-			c.sendExpecting(site.PhoneParked, actions[2])
+			c.sendExpecting(phone.Parked, actions[2])
 			apptest.AssertContains(t, c.onlyCard().Reason.Sentence.String(), "Ben resolved this")
 		}
 	}

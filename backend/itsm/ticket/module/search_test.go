@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/exchange/imports"
 	"holdfast/backend/site"
 )
 
@@ -14,7 +15,7 @@ func TestAListFindsTicketsByThePeopleOnThem(t *testing.T) {
 	p := apptest.New(t)
 	p.ImportTable(
 		t, "person", "Name,E-mail,Phone\nJörg Weiß,joerg@lake.example,+49 30 5550147\nAna Lima,ana@lake.example,\n",
-		site.ImportCorrections{},
+		imports.ImportCorrections{},
 	)
 	p.ImportDetected(
 		t, "Title,Caller,Assignee,Priority\nScanner fails,Jörg Weiß,Ana Lima,High\nLamp breaks,Ana Lima,,Low\nAsk Weissmann,,,Low\n",

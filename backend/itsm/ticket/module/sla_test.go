@@ -112,25 +112,25 @@ func TestSLADraftPreviewsItsEffectOnOpenTickets(t *testing.T) {
 	p.AwaitLists(t.Context())
 	// The first response is due before the resolution.
 	for resolution, want := range map[string][2]int{"10 hours": {0, 0}, "3 hours": {1, 0}, "90 hours": {0, 0}} {
-		got, err := ticketservice.PreviewSLAs(t.Context(), p.Services(), file, level(resolution), false)
+		got, err := ticketservice.PreviewSLAs(t.Context(), p.Services(), p.Parts().Config, file, level(resolution), false)
 		if err != nil || got.Tickets != 1 || [2]int{got.Earlier, got.Later} != want {
 			t.Errorf("with %s: %+v, %v", resolution, got, err)
 		}
 	}
 	none, err := ticketservice.PreviewSLAs(
-		t.Context(), p.Services(), file, "label: Standard\nkind: incident\ndefault: true\npromises: []\n", false,
+		t.Context(), p.Services(), p.Parts().Config, file, "label: Standard\nkind: incident\ndefault: true\npromises: []\n", false,
 	)
 	if err != nil || none.Later != 1 || none.Examples[0].After != nil {
 		t.Errorf("with nothing promised: %+v, %v", none, err)
 	}
-	if _, err := ticketservice.PreviewSLAs(t.Context(), p.Services(), file, "label: 1\n", false); err == nil {
+	if _, err := ticketservice.PreviewSLAs(t.Context(), p.Services(), p.Parts().Config, file, "label: 1\n", false); err == nil {
 		t.Error("a draft with mistakes has effects")
 	}
 }
 
 func TestACalendarsFormShowsWhenItOpensNext(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	configuration := p.Services().Config
+	configuration := p.Parts().Config
 	file, err := configuration.File(t.Context(), "calendars/office.yaml", "")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 const OpPhoneJob = "api.phoneJob"
@@ -47,7 +48,7 @@ type PhoneCommentInput struct {
 	SawConflict bool `json:"sawConflict,omitempty" doc:"the author of a reply knew that their change of status was parked"`
 }
 
-func NoteFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneCommentInput) error {
+func NoteFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneCommentInput) error {
 	job, err := LoadJob(ctx, v, action.Record.String())
 	if err == nil {
 		_, err = v.Desk.AddComment(ctx, v.Actor, job.ID, trait.FieldNotes, in.Text, action.ID)

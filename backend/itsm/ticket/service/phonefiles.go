@@ -8,29 +8,30 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // PhonePhotoInput is the input of the action "photo".
 type PhonePhotoInput struct {
-	File site.PhoneFile `json:"file"`
+	File phone.PhoneFile `json:"file"`
 }
 
-func PhotoFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePhotoInput) error {
+func PhotoFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhonePhotoInput) error {
 	if _, err := LoadJob(ctx, v, action.Record.String()); err != nil {
 		return err
 	}
-	return site.AttachFromPhone(ctx, v, action, in.File, "", "")
+	return phone.Attach(ctx, v, action, in.File, "", "")
 }
 
 // PhoneSignatureInput is the input of the action "signature".
 type PhoneSignatureInput struct {
-	File   site.PhoneFile        `json:"file"`
+	File   phone.PhoneFile       `json:"file"`
 	Signer string                `json:"signer"`
 	Visits []visit.StatementLine `json:"visits" minItems:"1" doc:"the visits as the customer saw them"`
 }
 
 // SignatureFromPhone attaches a signature that is bound to what the phone showed, whatever the visits hold on this node.
-func SignatureFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneSignatureInput) error {
+func SignatureFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneSignatureInput) error {
 	if _, err := LoadJob(ctx, v, action.Record.String()); err != nil {
 		return err
 	}
@@ -48,5 +49,5 @@ func SignatureFromPhone(ctx context.Context, v *site.Services, action site.Phone
 		})
 	}
 	statement := visit.Statement(reports, func(r visit.Report) string { return names[r.ID] })
-	return site.AttachFromPhone(ctx, v, action, in.File, in.Signer, statement)
+	return phone.Attach(ctx, v, action, in.File, in.Signer, statement)
 }

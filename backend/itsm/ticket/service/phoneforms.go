@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // PhoneNewForm is a phone's form for a new record.
@@ -65,10 +66,10 @@ func BuildPhoneTicketForm(ctx context.Context, v *site.Services, kind *record.Ki
 // ParsePhoneTicket converts the input of a phone's form to a new ticket; see site.ParsePhoneCreation. An assignee who cannot take it is
 // left out, because the phone could not know that, and the ticket then shows among the unassigned ones.
 func ParsePhoneTicket(
-	v *site.Services, action site.PhoneAction, kind string, in *site.PhoneCreationInput,
+	v *site.Services, action phone.Action, kind string, in *phone.PhoneCreationInput,
 ) (*site.Services, desk.Creation, error) {
 	offered := slices.Concat(formFields, []string{trait.FieldCallerName, record.FieldRestrictedTo})
-	v, c, err := site.ParsePhoneCreation(v, action, kind, offered, in)
+	v, c, err := phone.ParseCreation(v, action, kind, offered, in)
 	if err != nil {
 		return nil, c, err
 	}

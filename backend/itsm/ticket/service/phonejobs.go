@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/task"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 const (
@@ -24,7 +25,7 @@ const (
 )
 
 // AddJobsThatUsedStock adds to the records of an overdrawn stock the jobs on whose visits the contested parts were booked.
-func AddJobsThatUsedStock(v *site.Services, work *site.DoubleWork, jobs []PhoneJob) {
+func AddJobsThatUsedStock(v *site.Services, work *conflict.DoubleWork, jobs []PhoneJob) {
 	usedStock := func(one PhoneVisit) bool {
 		if !slices.Contains(one.FromStock, work.Records[0].ID) {
 			return false
@@ -126,7 +127,7 @@ type PhoneJobs struct {
 	Omitted    int                                  `json:"omitted" doc:"the number of unfinished jobs beyond the limit"`
 	FormFields map[string]map[string]PhoneFormField `json:"formFields" doc:"by kind and name, the fields that the jobs ask for"`
 
-	DoubleWork []site.DoubleWork `json:"doubleWork,omitempty" doc:"what the person did twice with somebody, or what concerns these jobs"`
+	DoubleWork []conflict.DoubleWork `json:"doubleWork,omitempty" doc:"what the person did twice with somebody, or what concerns these jobs"`
 }
 
 // ReplyAddresser returns whom a reply to all is mailed to. The integration area knows that, and depends on this package.
@@ -155,8 +156,8 @@ func BuildPhoneJobs(v *site.Services, replyTo ReplyAddresser) (PhoneJobs, error)
 	for _, stop := range InRouteOrder(route) {
 		data.Jobs = append(data.Jobs, byID[stop.ID])
 	}
-	found, err := site.FindDoubleWork(v)
-	data.DoubleWork = slices.DeleteFunc(found, func(work site.DoubleWork) bool {
+	found, err := conflict.FindDoubleWork(conflict.For(v))
+	data.DoubleWork = slices.DeleteFunc(found, func(work conflict.DoubleWork) bool {
 		return !work.Mine && !slices.ContainsFunc(work.Records, func(r site.RecordSummary) bool { return byID[r.ID].Assigned })
 	})
 	for i := range data.DoubleWork {

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // CreateVisit completes a creation as the actor's visit for a job, at the job's site and with further JSON values, and saves it.
@@ -41,7 +42,7 @@ type PhoneVisitInput struct {
 	StartWork bool `json:"startWork,omitempty" doc:"also move a new ticket out of its initial status"`
 }
 
-func StartVisitFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneVisitInput) error {
+func StartVisitFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneVisitInput) error {
 	job, err := LoadJob(ctx, v, in.Job)
 	if err != nil {
 		return err
@@ -61,7 +62,7 @@ type PhoneTimeEntryInput struct {
 	Note    string `json:"note"`
 }
 
-func LogTimeFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhoneTimeEntryInput) error {
+func LogTimeFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhoneTimeEntryInput) error {
 	job, err := LoadJob(ctx, v, in.Job)
 	if err != nil {
 		return err
@@ -73,7 +74,7 @@ func LogTimeFromPhone(ctx context.Context, v *site.Services, action site.PhoneAc
 // PhoneDeletionInput is the input of the action "delete-time-entry".
 type PhoneDeletionInput struct{}
 
-func DeleteTimeEntryFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, _ *PhoneDeletionInput) error {
+func DeleteTimeEntryFromPhone(ctx context.Context, v *site.Services, action phone.Action, _ *PhoneDeletionInput) error {
 	state, err := LoadVisit(ctx, v, action.Record)
 	if err != nil || state.Archived {
 		return err
@@ -93,7 +94,7 @@ type PhonePartsInput struct {
 	Add    []string `json:"add" doc:"such as 2.5 × Cable"`
 }
 
-func EditPartsFromPhone(ctx context.Context, v *site.Services, action site.PhoneAction, in *PhonePartsInput) error {
+func EditPartsFromPhone(ctx context.Context, v *site.Services, action phone.Action, in *PhonePartsInput) error {
 	state, err := LoadVisit(ctx, v, action.Record)
 	if err != nil {
 		return err

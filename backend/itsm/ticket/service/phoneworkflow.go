@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/site"
+	"holdfast/backend/site/phone"
 )
 
 // phoneOptionsMax limits the records that a phone offers for a reference field. If there are more, it offers none.
@@ -114,7 +115,7 @@ func (job *PhoneJob) AddWorkflow(v *site.Services, state *record.State, forms Ph
 	for _, name := range v.Desk.IncompleteFields(state) {
 		field, _ := kind.Field(name)
 		editable = append(editable, forms.add(v, state.Kind, []record.Definition{field})...)
-		job.Incomplete = append(job.Incomplete, PhoneMissingField{name, site.IsCompletableOnPhone(v, kind, field)})
+		job.Incomplete = append(job.Incomplete, PhoneMissingField{name, phone.IsCompletable(v, kind, field)})
 	}
 	job.Fields = editableFields(v, state, editable)
 	job.StatusAfterReply, err = statusAfterReply(v, state)

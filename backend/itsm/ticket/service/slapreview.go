@@ -51,13 +51,19 @@ const (
 	maxPastTickets = 1000
 )
 
+// DraftDesks builds desks that work by the configuration's draft; see configedit.Repository.
+type DraftDesks interface {
+	DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error)
+}
+
 // PreviewSLAs reports what publishing the draft, with the file at path replaced by text, would change for due times and SLA compliance.
 // Without all, it reads only the newest tickets.
-func PreviewSLAs(ctx context.Context, v *site.Services, path, text string, all bool) (SLAImpact, error) {
-	draft, retroactive, err := v.Config.DraftDesks(ctx, path, text)
+func PreviewSLAs(ctx context.Context, v *site.Services, config DraftDesks, path, text string, all bool) (SLAImpact, error) {
+	draft, retroactive, err := config.DraftDesks(ctx, path, text)
 	if err != nil {
 		return SLAImpact{}, err
 	}
+	draft, retroactive = v.ForSameReader(draft), v.ForSameReader(retroactive)
 	effects, err := compareDueTimes(ctx, v, draft, all)
 	if err != nil || retroactive == nil {
 		return effects, err

@@ -10,6 +10,7 @@ import (
 	relocation "holdfast/backend/itsm/relocation/service"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
+	"holdfast/backend/site/conflict"
 )
 
 // SLAClock is one SLA clock with an explanation of its due time.
@@ -31,7 +32,7 @@ type TicketView struct {
 	Conversation   []site.ConversationEntry `json:"conversation"`
 	Description    string                   `json:"descriptionHtml,omitempty" doc:"the description, rendered from its Markdown"`
 	Files          []site.EntryFile         `json:"descriptionFiles,omitempty" doc:"the files that arrived with the description"`
-	Parked         []site.ParkedEdit        `json:"parked"`
+	Parked         []conflict.ParkedEdit    `json:"parked"`
 	Clocks         []SLAClock               `json:"clocks"`
 	MovedTo        *relocation.TicketMove   `json:"movedTo,omitempty" doc:"the site to which the ticket was moved; this record is the stub left behind"`
 	MovedFrom      *relocation.TicketMove   `json:"movedFrom,omitempty" doc:"the site that the ticket came from"`
@@ -86,7 +87,7 @@ func ViewWithoutMail(ctx context.Context, v *site.Services, state *record.State)
 	shown := v.RecordView(state)
 	if shown.Placeholder {
 		return TicketView{
-			RecordView: shown, Next: []site.Transition{}, Conversation: []site.ConversationEntry{}, Parked: []site.ParkedEdit{},
+			RecordView: shown, Next: []site.Transition{}, Conversation: []site.ConversationEntry{}, Parked: []conflict.ParkedEdit{},
 			Clocks: []SLAClock{},
 		}, nil
 	}
@@ -126,6 +127,6 @@ func ViewWithoutMail(ctx context.Context, v *site.Services, state *record.State)
 	if view.SinceDecided, err = v.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
 		return view, err
 	}
-	view.Parked, err = v.ParkedEdits(ctx, state.ID)
+	view.Parked, err = conflict.ParkedEdits(ctx, conflict.For(v), state.ID)
 	return view, err
 }

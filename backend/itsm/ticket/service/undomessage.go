@@ -47,7 +47,7 @@ func OwnEntry(state *record.State, item string, person record.ID) (*record.Item,
 // The start of work and a new restriction stay too: the first is an edit of its own, and lifting the second could expose the ticket.
 // A status that was set with the entry is reverted together with the assignment that it caused.
 func RetractEntry(ctx context.Context, v *site.Services, state *record.State, entry *record.Item) (*record.State, bool, error) {
-	withdrawn, err := site.WithdrawParked(ctx, v, entry.Edit)
+	withdrawn, err := v.Parked().Withdraw(ctx, entry.Edit)
 	if err != nil {
 		return nil, false, err
 	}

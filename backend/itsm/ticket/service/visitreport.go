@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/site"
+	"holdfast/backend/site/print"
 )
 
 // maxPhotos limits the photos in a report.
@@ -82,7 +83,7 @@ func PrintTimes(p *pdf.Document, visits *JobVisits, localizer site.Localizer, da
 }
 
 // PrintWork prints each technician's description of the work, or else the ticket's resolution.
-func PrintWork(p *pdf.Document, files *site.PDFFiles, state *record.State, visits *JobVisits, localizer site.Localizer) {
+func PrintWork(p *pdf.Document, files *print.Attachments, state *record.State, visits *JobVisits, localizer site.Localizer) {
 	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(view VisitView) bool { return strings.TrimSpace(view.Done) == "" })
 	resolution := state.Shown(trait.FieldResolutionText).AsText()
 	if len(described) == 0 && resolution == "" {
@@ -103,7 +104,7 @@ func PrintWork(p *pdf.Document, files *site.PDFFiles, state *record.State, visit
 // PrintPhotos prints up to maxPhotos images that technicians attached after setting off. It omits signatures, images from requesters
 // and internal notes, and those that a text has already shown.
 func PrintPhotos(
-	v *site.Services, p *pdf.Document, files *site.PDFFiles, state *record.State, visits *JobVisits, localizer site.Localizer,
+	v *site.Services, p *pdf.Document, files *print.Attachments, state *record.State, visits *JobVisits, localizer site.Localizer,
 ) {
 	taken := func(f attachment.File) bool {
 		return f.Signer == "" && attachment.IsSafeImage(f.Media) && slices.ContainsFunc(visits.Visits, func(view VisitView) bool {
@@ -116,7 +117,7 @@ func PrintPhotos(
 	entries := entryfile.Of(state)
 	for _, file := range attachment.Of(state) {
 		if !entries.Internal(file.ID) && !files.IsPrinted(file.ID) && taken(file) && len(photos) < maxPhotos {
-			photos = append(photos, v.Picture(&file, file.Name, localizer))
+			photos = append(photos, print.For(v).Picture(&file, file.Name, localizer))
 		}
 	}
 	if len(photos) > 0 {
@@ -137,7 +138,7 @@ func PrintSignatures(v *site.Services, p *pdf.Document, state *record.State, vis
 		if err != nil || !there {
 			continue
 		}
-		p.Signature(v.Picture(&file, signature.Signer+", "+localizer.DateTime(signature.At), localizer))
+		p.Signature(print.For(v).Picture(&file, signature.Signer+", "+localizer.DateTime(signature.At), localizer))
 		if signature.Valid {
 			continue
 		}
@@ -185,7 +186,7 @@ func PrintVisitReport(v *site.Services, p *pdf.Document, state *record.State, lo
 	}
 	p.Title(strings.TrimSpace(localizer.Text(i18n.T("visit.report", "Visit report"))+" "+v.NumberOf(state)), visits.Job.Title)
 	p.Fields(JobFacts(&visits, localizer, day))
-	files := site.NewPDFFiles(v, p, []*record.State{state}, localizer, false)
+	files := print.For(v).Attachments(p, []*record.State{state}, localizer, false)
 	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
 		p.Heading(localizer.Text(i18n.T("visit.description", "Reported issue")))
 		files.PrintText(v.Desk.Approvals().FormOf(state).Display(text, localizer.Locale))

@@ -40,6 +40,10 @@ type installInput struct {
 	Anyway bool `query:"anyway" doc:"install it even if a node runs an older version"`
 }
 
-func (h routes) install(ctx context.Context, r *site.ReadContext, in *installInput) (updateservice.UpdateResult, error) {
-	return h.Install(ctx, r, in.ID, in.Anyway)
+func (h routes) install(ctx context.Context, r *web.Request, in *installInput) (updateservice.UpdateResult, error) {
+	return h.Install(ctx, r.ReadContext, r.Parts.Cluster, in.ID, in.Anyway)
+}
+
+func (h routes) list(ctx context.Context, r *web.Request) (updateservice.SoftwareUpdates, error) {
+	return h.List(ctx, r.ReadContext, r.Parts.Cluster)
 }

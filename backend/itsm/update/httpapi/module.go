@@ -26,7 +26,7 @@ func Module(installer *selfupdate.Installer) web.Module {
 // register adds all of the area's routes.
 func (h routes) register(router *web.Router, s *web.Server) {
 	const post = http.MethodPost
-	web.Handle(router, http.MethodGet, "/updates", "list-updates", "List the software updates", web.WithoutInput(s, h.List))
+	web.Handle(router, http.MethodGet, "/updates", "list-updates", "List the software updates", web.WithoutInput(s.WithParts(), h.list))
 	web.Handle(router, post, "/updates/verify", "verify-update", "Verify a signed manifest", web.WithReadContext(s, h.verify))
 	web.HandleChunk(
 		router, http.MethodPut, "/updates/uploads/{id}", "upload-update", "Upload the next chunk of a package",
@@ -44,7 +44,7 @@ func (h routes) register(router *web.Router, s *web.Server) {
 	)
 	web.Handle(
 		router, post, "/updates/{id}/install", "install-update", "Install an update, or save its verified package",
-		web.WithReadContext(s, h.install),
+		web.WithReadContext(s.WithParts(), h.install),
 	)
 	web.Handle(router, post, "/updates/revert", "revert-update", "Restore the previous program", web.WithoutInput(s, h.Revert))
 }

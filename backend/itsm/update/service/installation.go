@@ -43,12 +43,12 @@ type UpdateResult selfupdate.Result
 
 // Install needs no permission, because the route is local and installs only what a trusted key has signed.
 // If the package is not complete, it requests it and fails.
-func (up Updater) Install(ctx context.Context, r *site.ReadContext, id string, anyway bool) (UpdateResult, error) {
+func (up Updater) Install(ctx context.Context, r *site.ReadContext, cluster DeviceLister, id string, anyway bool) (UpdateResult, error) {
 	u, err := findUpdate(ctx, r, id)
 	if err != nil {
 		return UpdateResult{}, err
 	}
-	devices, err := r.Sync.Devices(ctx)
+	devices, err := cluster.Devices(ctx)
 	if err != nil {
 		return UpdateResult{}, err
 	}

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/update"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // SoftwareUpdate is an update as this device sees it.
@@ -37,14 +38,19 @@ const (
 // Waiting replaces Ready and update.Available on a desktop while a node runs an older version.
 const Waiting update.Status = "waiting"
 
+// DeviceLister lists the enrolled devices with their versions.
+type DeviceLister interface {
+	Devices(ctx context.Context) ([]operations.Device, error)
+}
+
 // markWaiting gives the status Waiting to the offered updates that the nodes do not run yet.
-func markWaiting(ctx context.Context, r *site.ReadContext, updates []SoftwareUpdate) error {
+func markWaiting(ctx context.Context, r *site.ReadContext, cluster DeviceLister, updates []SoftwareUpdate) error {
 	for i := range updates {
 		u := &updates[i]
 		if u.Status != Ready && u.Status != update.Available {
 			continue
 		}
-		devices, err := r.Sync.Devices(ctx)
+		devices, err := cluster.Devices(ctx)
 		if err != nil {
 			return err
 		}
@@ -119,7 +125,7 @@ type SoftwareUpdates struct {
 }
 
 // List succeeds even if the keys cannot be read, in which case it trusts none.
-func (up Updater) List(ctx context.Context, r *site.ReadContext) (SoftwareUpdates, error) {
+func (up Updater) List(ctx context.Context, r *site.ReadContext, cluster DeviceLister) (SoftwareUpdates, error) {
 	device, err := up.Installer.Device()
 	list := SoftwareUpdates{
 		Version: cmp.Or(update.VersionNumber(device.Version), device.Version), Target: device.Target,
@@ -144,5 +150,5 @@ func (up Updater) List(ctx context.Context, r *site.ReadContext) (SoftwareUpdate
 	slices.SortFunc(list.Updates, func(a, b SoftwareUpdate) int {
 		return cmp.Or(update.CompareVersions(b.Version, a.Version), b.Added.Compare(a.Added))
 	})
-	return list, markWaiting(ctx, r, list.Updates)
+	return list, markWaiting(ctx, r, cluster, list.Updates)
 }

@@ -7,13 +7,13 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/itsm/update"
-	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // nodesToAwait names the current nodes that should run a version before the device ownID installs it. A node waits for nobody, and nobody
 // waits for a node whose version is unknown.
-func nodesToAwait(devices []site.Device, ownID, version string) (names []string) {
-	if slices.ContainsFunc(devices, func(d site.Device) bool { return d.ID == ownID && d.Role == identity.RoleNode }) {
+func nodesToAwait(devices []operations.Device, ownID, version string) (names []string) {
+	if slices.ContainsFunc(devices, func(d operations.Device) bool { return d.ID == ownID && d.Role == identity.RoleNode }) {
 		return nil
 	}
 	for _, d := range devices {

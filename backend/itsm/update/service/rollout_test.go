@@ -8,26 +8,27 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 func TestOnlyDesktopsWaitAndOnlyForCurrentOlderNodes(t *testing.T) {
 	for name, c := range map[string]struct {
 		want  string
-		alter func(own, node *site.Device)
+		alter func(own, node *operations.Device)
 	}{
-		"older node":      {"Node 1", func(_, _ *site.Device) {}},
-		"upgraded node":   {"", func(_, node *site.Device) { node.Version = "1.4.0+1a2b3c4" }},
-		"newer node":      {"", func(_, node *site.Device) { node.Version = "1.10.0" }},
-		"unknown version": {"", func(_, node *site.Device) { node.Version = "" }},
-		"removed node":    {"", func(_, node *site.Device) { node.Revoked = i18n.Verbatim("Removed") }},
-		"former node":     {"", func(_, node *site.Device) { node.LeftBehind = "2-1" }},
-		"no nodes":        {"", func(_, node *site.Device) { node.Role = "desktop" }},
-		"on a node":       {"", func(own, _ *site.Device) { own.Role = "node" }},
+		"older node":      {"Node 1", func(_, _ *operations.Device) {}},
+		"upgraded node":   {"", func(_, node *operations.Device) { node.Version = "1.4.0+1a2b3c4" }},
+		"newer node":      {"", func(_, node *operations.Device) { node.Version = "1.10.0" }},
+		"unknown version": {"", func(_, node *operations.Device) { node.Version = "" }},
+		"removed node":    {"", func(_, node *operations.Device) { node.Revoked = i18n.Verbatim("Removed") }},
+		"former node":     {"", func(_, node *operations.Device) { node.LeftBehind = "2-1" }},
+		"no nodes":        {"", func(_, node *operations.Device) { node.Role = "desktop" }},
+		"on a node":       {"", func(own, _ *operations.Device) { own.Role = "node" }},
 	} {
-		own := site.Device{NamedID: site.NamedID{ID: "own"}, Role: "desktop", Version: "1.3.0"}
-		node := site.Device{NamedID: site.NamedID{ID: "node", Name: "Node 1"}, Role: "node", Version: "1.3.0"}
+		own := operations.Device{NamedID: site.NamedID{ID: "own"}, Role: "desktop", Version: "1.3.0"}
+		node := operations.Device{NamedID: site.NamedID{ID: "node", Name: "Node 1"}, Role: "node", Version: "1.3.0"}
 		c.alter(&own, &node)
-		if got := strings.Join(nodesToAwait([]site.Device{node, own}, "own", "1.4.0"), ", "); got != c.want {
+		if got := strings.Join(nodesToAwait([]operations.Device{node, own}, "own", "1.4.0"), ", "); got != c.want {
 			t.Errorf("%s: waits for %q, want %q", name, got, c.want)
 		}
 	}
