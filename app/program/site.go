@@ -318,6 +318,7 @@ func (s *activeSite) prepareJobs(context.Context) error {
 	}
 	jobs := []scheduler.Job{
 		scheduler.TimedTransitions(), scheduler.RestrictedKinds(), scheduler.ResubmittedTransfers(), s.alertRefreshJob(), s.backupJob(),
+		s.folderMigrationJob(),
 	}
 	for _, module := range itsm.Areas() {
 		jobs = append(jobs, module.Jobs...)

@@ -83,7 +83,7 @@ type Rulebook struct {
 	Derived map[string]func(DerivationInput) map[string]record.Value
 	// HasReminders is true if any SLA has reminder steps.
 	HasReminders bool
-	// Automation holds the automation rules, sorted by key.
+	// Automation holds the automation rules, in the order in which they run.
 	Automation []automation.Rule
 	// Recurring holds the records that are created on a schedule.
 	Recurring []automation.Recurring

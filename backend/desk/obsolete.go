@@ -40,6 +40,8 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		return state == nil || isRunFinished(state, e) || isRunOutdated(state, e), nil
 	case actionInactivity:
 		return state == nil || d.isInactivityEditObsolete(r, state, e, received), nil
+	case ActionMigrate:
+		return state == nil || state.Text(FieldMain) != e.Mutations[0].Base.AsText(), nil
 	case actionRecur:
 		return state != nil, nil
 	case ActionMail, ActionPortal, ActionUpsert, ActionDirectory, ActionLeaver, ActionPage, ActionSchedule, ActionIssue, ActionAccess,

@@ -91,6 +91,19 @@ func (d *Desk) nextVolume() (id record.ID, isNew bool, err error) {
 // Publish saves the edit that moves the published branch from one commit ("" before the first publication) to another. It takes effect
 // only if the leader accepts it. pack holds the git objects that other replicas lack.
 func (d *Desk) Publish(ctx context.Context, actor Actor, from, to string, pack []byte) (record.EditID, error) {
+	return d.publish(ctx, actor.Person, ActionPublish, from, to, pack)
+}
+
+// ActionMigrate is the action of the system's own publications, which move files of the configuration.
+const ActionMigrate = "migrate"
+
+// PublishMigration is Publish for the system. If another publication comes first, the edit has no effect and is not parked.
+func (d *Desk) PublishMigration(ctx context.Context, from, to string, pack []byte) error {
+	_, err := d.publish(ctx, record.ID{}, ActionMigrate, from, to, pack)
+	return err
+}
+
+func (d *Desk) publish(ctx context.Context, author record.ID, action, from, to string, pack []byte) (record.EditID, error) {
 	const op = "desk.Publish"
 	if len(pack) > limit.EditBytesMax/2 {
 		return record.EditID{}, fault.New(
@@ -111,7 +124,7 @@ func (d *Desk) Publish(ctx context.Context, actor Actor, from, to string, pack [
 		return record.EditID{}, err
 	}
 	// The claim comes first, so that the loser of a race is told about it, and not that the volume already exists.
-	draft := record.Draft{Space: record.Organisation, Author: actor.Person, Action: ActionPublish, Mutations: []record.Mutation{
+	draft := record.Draft{Space: record.Organisation, Author: author, Action: action, Mutations: []record.Mutation{
 		{Op: record.OpClaim, Record: RepositoryID, Field: FieldMain, Value: record.Text(to), Base: record.Text(from)},
 	}}
 	if isNew {

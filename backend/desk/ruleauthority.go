@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
@@ -56,7 +57,7 @@ func (d *Desk) fileWriter(file, label string, facts ...ProtectedFact) AutomatedW
 	writer := AutomatedWriter{Key: file, Label: label, File: file, Facts: facts}
 	if publisher := d.Rulebook().Publisher; publisher != nil {
 		person, digest := publisher(file)
-		writer.Person, writer.Key = person, file+" "+digest
+		writer.Person, writer.Key = person, config.RuleIdentity(file)+" "+digest
 	}
 	return writer
 }

@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/policy"
 )
 
-// fileMatrixRights takes the permissions that the roles matrix grants and that the first release would reject in roles.yaml.
+// fileMatrixRights takes the areas' permissions (Schema.Actions) that the roles matrix grants.
 const fileMatrixRights = "rights/roles.yaml"
 
 // Access is the part of a configuration that says who may do what. It is spread over roles.yaml, rights/ and access/.

@@ -38,7 +38,7 @@ func (a *Ancestry) read(commit Hash) *ancestor {
 			a.Log.Warn("an earlier configuration version could not be read", "error", err)
 			return nil
 		}
-		loaded, _ := a.Schema.Load(tree)
+		loaded, _ := a.Schema.LoadPublished(tree)
 		return loaded
 	})}
 	version, err := a.Repository.Version(commit)

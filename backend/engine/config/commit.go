@@ -65,6 +65,9 @@ func (r *Repository) applyEdits(ctx context.Context, s *objectStore, before blob
 	const op = "config.Commit"
 	after := maps.Clone(before)
 	for _, c := range edits {
+		if former, mayHaveMoved := formerPath(c.Path); mayHaveMoved {
+			delete(after, former) // It would hide the edit.
+		}
 		if c.Remove {
 			delete(after, c.Path)
 			continue

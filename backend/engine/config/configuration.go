@@ -46,6 +46,8 @@ type Problem struct {
 	What    i18n.Text `json:"what"`   // a sentence for the user
 	Allowed []string  `json:"allowed,omitempty"`
 	Meant   string    `json:"meant,omitempty"` // the allowed value most similar to what was written; empty if none is close
+
+	wasIgnored bool // an earlier release did not know the key, so a published version may have this problem
 }
 
 // Configuration is one valid version of the configuration. It must not be modified, and is therefore safe for concurrent use.
@@ -79,8 +81,7 @@ type Configuration struct {
 	Runbooks       []Runbook
 	Approvals      map[string]*approval.Policy // by kind: who approves the records that are not requested through a form
 	Dashboards     []metrics.Dashboard
-	dashboardFiles map[string]string // by key
-	SLAFingerprint string            // changes with the workflows, calendars and SLA files
+	SLAFingerprint string // changes with the workflows, calendars and SLA files
 	// Fields are the custom fields, by kind.
 	Fields map[string][]record.Definition
 	kinds  record.Catalogue // all kinds with their custom fields; set once those are loaded

@@ -7,8 +7,7 @@ import (
 	"holdfast/backend/core/money"
 )
 
-// FileOriginalCurrency names the currency of the amounts that are stored without one, once that is no longer the base currency. It has a
-// folder of its own, because the first release rejects unknown keys and files but ignores unknown folders.
+// FileOriginalCurrency names the currency of the amounts that are stored without one, once that is no longer the base currency.
 const FileOriginalCurrency = "currency/original.yaml"
 
 // originalCurrencyShape describes FileOriginalCurrency.

@@ -147,6 +147,18 @@ func (d *Document) AddNoticeAt(at Position, what i18n.Text, allowed []string) {
 	})
 }
 
+// markIgnored marks the problems so far for Schema.LoadPublished, provided that all are at paths that an earlier release did not know. It
+// reports whether it marked any.
+func (d *Document) markIgnored(wasUnknown func(path string) bool) bool {
+	if len(d.problems) == 0 || slices.ContainsFunc(d.invalidPaths, func(path string) bool { return !wasUnknown(path) }) {
+		return false
+	}
+	for i := range d.problems {
+		d.problems[i].wasIgnored = true
+	}
+	return true
+}
+
 // addFindings reports the findings of a validation as problems or notices, each at the position of its path.
 func (d *Document) addFindings(findings ...finding.Finding) {
 	for _, f := range findings {

@@ -96,7 +96,10 @@ func (s *Schema) readFiles(ctx context.Context, dir string) (Tree, error) {
 			return nil
 		}
 		content, err := readBounded(file)
-		tree[s.StoredPath(name)] = content
+		if _, isFormer := currentPath(name); !isFormer {
+			name = s.StoredPath(name)
+		}
+		tree[name] = content
 		return err
 	})
 	if err != nil {
@@ -108,7 +111,7 @@ func (s *Schema) readFiles(ctx context.Context, dir string) (Tree, error) {
 			),
 		)
 	}
-	return tree, nil
+	return tree.withCurrentPaths(), nil
 }
 
 // readBounded reads a regular file of at most maxFileBytes, and converts its line endings to LF.

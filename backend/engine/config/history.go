@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -156,18 +157,25 @@ const (
 	FileChanged FileChange = "changed"
 )
 
-// Diff returns the differences between two commits, sorted by path. An empty hash stands for no files.
+// Diff returns the differences between two commits, sorted by path. An empty hash stands for no files. Files that left a former folder are
+// listed only if nothing else differs, as in the commit that moved them.
 func (r *Repository) Diff(ctx context.Context, from, to Hash) ([]FileDiff, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s := r.storage()
-	before, err := readBlobs(s, from)
-	if err != nil {
-		return nil, err
+	s := r.cachedStorage()
+	var stored [2]Tree
+	for i, commit := range []Hash{from, to} {
+		files, err := readBlobs(s, commit)
+		if err != nil {
+			return nil, err
+		}
+		if stored[i], err = readTexts(ctx, s, files); err != nil {
+			return nil, err
+		}
 	}
-	after, err := readBlobs(s, to)
-	if err != nil {
-		return nil, err
+	before, after := maps.Clone(stored[0]).withCurrentPaths(), maps.Clone(stored[1]).withCurrentPaths()
+	if maps.Equal(before, after) && len(formerFiles(stored[1])) == 0 {
+		before = stored[0]
 	}
 	paths := slices.Compact(slices.Sorted(slices.Values(append(sortedKeys(before), sortedKeys(after)...))))
 	var diffs []FileDiff
@@ -180,19 +188,12 @@ func (r *Repository) Diff(ctx context.Context, from, to Hash) ([]FileDiff, error
 		if was == is && existed == exists {
 			continue
 		}
-		d := FileDiff{Path: path, Change: FileChanged}
-		var old, new string
+		d := FileDiff{Path: path, Change: FileChanged, Lines: textmerge.Diff(was, is)}
 		if !existed {
 			d.Change = FileAdded
-		} else if old, err = readText(s, was); err != nil {
-			return nil, err
-		}
-		if !exists {
+		} else if !exists {
 			d.Change = FileRemoved
-		} else if new, err = readText(s, is); err != nil {
-			return nil, err
 		}
-		d.Lines = textmerge.Diff(old, new)
 		diffs = append(diffs, d)
 	}
 	return diffs, nil

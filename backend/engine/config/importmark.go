@@ -13,7 +13,7 @@ import (
 // frontMatterFence is the line before and after a runbook's front matter.
 const frontMatterFence = "---\n"
 
-// importMark holds a runbook's id and the checksum of the rest of the file. It is a comment, because earlier releases reject unknown keys.
+// importMark holds a runbook's id and the checksum of the rest of the file. It is stored as a comment.
 type importMark struct{ id, checksum string }
 
 var importMarkLine = regexp.MustCompile(`(?m)^# Imported document ([0-9a-f-]{36}), checksum (\w+)\n`)

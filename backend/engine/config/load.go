@@ -23,6 +23,15 @@ func (s *Schema) Load(tree Tree) (*Configuration, []Problem) {
 	return loaded, problems
 }
 
+// LoadPublished is Load for a version that has been published. It leaves out invalid values that the release which published it ignored.
+func (s *Schema) LoadPublished(tree Tree) (*Configuration, []Problem) {
+	loaded, problems := s.loadPartly(tree)
+	if problems = slices.DeleteFunc(problems, func(p Problem) bool { return p.wasIgnored }); len(problems) > 0 {
+		return nil, problems
+	}
+	return loaded, nil
+}
+
 // Check parses and validates a tree of configuration files. It returns the configuration, or nil and the problems if there are any. Unlike
 // Load, it also returns the notices in both cases. Equal trees may share their results, which must not be modified.
 func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Problem) {
@@ -65,7 +74,6 @@ func (s *Schema) loadPartly(tree Tree) (*Configuration, []Problem) {
 	l.loadEach(filesReply, l.loadReply)
 	l.loadEach(filesMacro, l.loadMacro)
 	l.loadEach(filesDashboard, l.loadDashboard)
-	l.loadEach(filesExtendedDashboard, l.loadDashboard)
 	l.config.SLAFingerprint = slaFingerprint(l.tree)
 	l.loadEach(filesForm, l.loadForm)
 	l.loadEach(FileRestrictions, l.loadRestrictions)
@@ -74,8 +82,7 @@ func (s *Schema) loadPartly(tree Tree) (*Configuration, []Problem) {
 	l.loadEach(fileLetterhead, l.loadLetterhead)
 	l.loadEach(fileExports, l.loadExports)
 	l.loadEach(fileSignIn, l.loadSignIn)
-	l.loadEach(filesAutomation, l.loadAutomationRule)
-	l.loadEach(filesChatRule, l.loadAutomationRule)
+	l.loadAutomationRules()
 	l.loadEach(filesRecurring, l.loadRecurring)
 	l.loadEach(filesMapping, l.loadMapping)
 	l.loadEach(filesRunbook, l.loadRunbook)
@@ -84,11 +91,11 @@ func (s *Schema) loadPartly(tree Tree) (*Configuration, []Problem) {
 	l.addPeersToDefaultWorkflows()
 	tree.sortAndSuggest(l.problems)
 	tree.sortAndSuggest(l.config.Notices)
+	files := maps.Clone(tree) // the caller may go on editing its tree
+	l.config.locale = sync.OnceValue(func() i18n.Locale { return languageOf(files) })
 	if len(l.problems) > 0 {
 		return l.config, l.problems
 	}
-	files := maps.Clone(tree) // the caller may go on editing its tree
-	l.config.locale = sync.OnceValue(func() i18n.Locale { return languageOf(files) })
 	s.recent.add(files, l.config)
 	return l.config, nil
 }
@@ -146,18 +153,7 @@ func (l *Loader) checkFileNames() {
 		}
 	}
 	for _, file := range sortedKeys(l.tree) {
-		if _, described := l.schema.Describe(file); described || !known[path.Dir(file)] {
-			continue
-		}
-		if stored := l.schema.StoredPath(file); stored != file {
-			l.config.Notices = append(l.config.Notices, fileProblem(
-				file,
-				i18n.T(
-					"config.fileBreaksFirstRelease",
-					"Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.",
-					"path", stored,
-				),
-			))
+		if _, described := l.schema.Describe(l.schema.StoredPath(file)); described || !known[path.Dir(file)] {
 			continue
 		}
 		notice := fileProblem(file, i18n.T("config.unknownFile", "This file name is not recognised, so the file is ignored."))

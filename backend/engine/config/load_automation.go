@@ -2,7 +2,6 @@ package config
 
 import (
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -12,9 +11,12 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// automationShape describes the file of an automation rule: its triggers, conditions and action. extraActions are further keys of
-// its action.
-func automationShape(extraActions ...Field) Shape {
+// automationShape describes the file of an automation rule: its triggers, conditions and action.
+func automationShape() Shape {
+	chat := Optional("chat", List("the messages to post", Object("",
+		Required("channel", Text("the name of a notification channel")),
+		Required("text", Text("plain text, with the same placeholders")),
+	)))
 	conditions := func(description string) Shape {
 		return MapOf(
 			description,
@@ -39,7 +41,7 @@ func automationShape(extraActions ...Field) Shape {
 		Optional("calendar", Text("the calendar whose business hours count; default: 24/7")),
 		Optional("if", conditions("conditions that must all be true, by field name")),
 		Optional("unless", conditions("conditions that must all be false, by field name")),
-		Required("then", actionShape("the reply to the requester; placeholders: {caller}, {number}, {title}, {service}", extraActions...)),
+		Required("then", actionShape("the reply to the requester; placeholders: {caller}, {number}, {title}, {service}", chat)),
 	)
 }
 
@@ -52,14 +54,6 @@ func actionShape(reply string, extra ...Field) Shape {
 		Optional("reply", Text(reply)),
 		Optional("note", Text("an internal note, with the same placeholders")),
 	}, extra...)...)
-}
-
-// chatRuleShape describes the file of an automation rule that may also post to chat channels.
-func chatRuleShape() Shape {
-	return automationShape(Optional("chat", List("the messages to post", Object("",
-		Required("channel", Text("the name of a notification channel")),
-		Required("text", Text("plain text, with the same placeholders")),
-	))))
 }
 
 // actionFile is the YAML form of an action.
@@ -84,6 +78,15 @@ type automationFile struct {
 	Then     actionFile          `yaml:"then"`
 }
 
+// loadAutomationRules loads the rules in the order in which they run.
+func (l *Loader) loadAutomationRules() {
+	files := l.tree.Matching(filesAutomation)
+	slices.SortFunc(files, func(a, b string) int { return strings.Compare(RuleIdentity(a), RuleIdentity(b)) })
+	for _, file := range files {
+		l.loadAutomationRule(file)
+	}
+}
+
 // loadAutomationRule validates one automation rule and adds it to the configuration. A rule that names no kinds applies to tickets.
 func (l *Loader) loadAutomationRule(file string) {
 	var content automationFile
@@ -92,11 +95,9 @@ func (l *Loader) loadAutomationRule(file string) {
 		return
 	}
 	defer l.Collect(d)
+	ignoresChat := d.markIgnored(func(path string) bool { return strings.HasPrefix(path, "then.chat") })
 	rule := automation.Rule{
-		Key: KeyOf(file), Label: content.Label, Kinds: content.Kinds, Calendar: l.ResolveCalendar(d, "calendar", content.Calendar),
-	}
-	if isChatRule(file) {
-		rule.Key = strings.TrimSuffix(file, path.Ext(file)) // a file in automation/ may have the same name
+		Key: ruleKey(file), Label: content.Label, Kinds: content.Kinds, Calendar: l.ResolveCalendar(d, "calendar", content.Calendar),
 	}
 	if len(rule.Kinds) == 0 {
 		rule.Kinds = l.schema.ticketKinds()
@@ -122,6 +123,9 @@ func (l *Loader) loadAutomationRule(file string) {
 	}
 	rule.If, rule.Unless = l.parseConditions(d, "if", &rule, content.If), l.parseConditions(d, "unless", &rule, content.Unless)
 	rule.Do = l.parseAction(d, rule.Kinds[0], &content.Then)
+	if ignoresChat {
+		rule.Do.Chat = nil
+	}
 	l.config.Automation = append(l.config.Automation, rule)
 }
 
@@ -132,20 +136,16 @@ func (l *Loader) parseAction(d *Document, kind string, then *actionFile) automat
 	}
 	do := automation.Action{
 		File:   d.path,
-		Status: then.Status, Tags: then.Tags, Reply: then.Reply, Note: then.Note,
+		Status: then.Status, Tags: then.Tags, Reply: then.Reply, Note: then.Note, Chat: then.Chat,
 		Fields: l.parseFieldValuesAt(d, "then.fields", kind, then.Fields, l.fieldNames(kind)),
 	}
-	if isChatRule(d.path) {
-		do.Chat = then.Chat
-	}
 	if do.Status == "" && len(do.Fields)+len(do.Tags)+len(do.Chat) == 0 && do.Reply == "" && do.Note == "" {
-		d.AddProblem("then", i18n.T("config.noAction", "No action is defined. Set status, fields, tags, reply or note."), nil)
+		d.AddProblem(
+			"then", i18n.T("config.noAction", "No action is defined. Set status, fields, tags, reply, note or, in a rule, chat."), nil,
+		)
 	}
 	return do
 }
-
-// isChatRule reports whether a configuration file is in chat-rules/, the folder of the automation rules that may post to chat channels.
-func isChatRule(file string) bool { return path.Dir(file) == path.Dir(filesChatRule) }
 
 // kindsWithWorkflow returns the kinds of records that follow a workflow.
 func (l *Loader) kindsWithWorkflow() []string {

@@ -6,31 +6,28 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/service/metrics"
 )
 
-// dashboardShape describes a dashboard file whose tiles have a metric, a grouping, filters and the given options.
-func dashboardShape(metric Shape, options ...Field) Shape {
-	tile := []Field{
-		Required("figure", metric),
+// DashboardPath returns the file of the dashboard with a key.
+func DashboardPath(key string) string { return strings.Replace(filesDashboard, "*", key, 1) }
+
+// dashboardShape describes the file of a dashboard. It lists the metrics but accepts any, so that an unknown one fails in its own tile
+// instead of invalidating the configuration.
+func (s *Schema) dashboardShape() Shape {
+	figure := Text("a metric or an aggregate")
+	figure.Choices = s.Metrics.Names()
+	for _, aggregate := range metrics.Aggregates() {
+		figure.Choices = append(figure.Choices, aggregate.Key)
+	}
+	tile := Object("",
+		Required("figure", figure),
 		Optional("by", Text("such as team, or time")),
 		Optional("where", List("filters", Text("such as priority=1"))),
-	}
-	return Object("",
-		Required("label", Text("the display name")),
-		Optional("roles", List("the roles that see it; default: all", Text("a role's key"))),
-		Required("period", Text("such as 30d, last_month, 12m")),
-		Required("tiles", List("in display order", Object("", append(tile, options...)...))),
-	)
-}
-
-// extendedDashboardShape describes a dashboard with all report options. It accepts any metric, so that one from a later release fails in
-// its own tile instead of invalidating the configuration.
-func extendedDashboardShape() Shape {
-	return dashboardShape(Text("a metric, or count, sum, average, median or percentile"),
 		Optional("kind", Text("the record type of an aggregate")),
 		Optional("field", Text("the numeric field of an aggregate")),
 		Optional("date", Text("the date field to which the period applies")),
@@ -48,9 +45,15 @@ func extendedDashboardShape() Shape {
 		Optional("chart", OneOf("default: auto", "auto", "bar", "column", "stacked", "line", "heatmap", "pivot")),
 		Optional("width", Integer("1, 2 or 3 columns")),
 	)
+	return Object("",
+		Required("label", Text("the display name")),
+		Optional("roles", List("the roles that see it; default: all", Text("a role's key"))),
+		Required("period", Text("such as 30d, last_month, 12m")),
+		Required("tiles", List("in display order", tile)),
+	)
 }
 
-// loadDashboard loads one dashboard in place of any with the same key. In a basic file, it reports what older releases would reject.
+// loadDashboard validates one dashboard and adds it to the configuration.
 func (l *Loader) loadDashboard(file string) {
 	dashboard := metrics.Dashboard{Key: KeyOf(file)}
 	d := l.Read(file, &dashboard)
@@ -58,23 +61,21 @@ func (l *Loader) loadDashboard(file string) {
 		return
 	}
 	defer l.Collect(d)
-	basic, extended := DashboardPaths(dashboard.Key)
-	if name, found := findExtendedName(dashboard); found && file == basic && len(d.problems) == 0 {
-		d.AddProblem("tiles", i18n.T(
-			"config.dashboardNotBasic",
-			"“{{.name}}” is misspelt, or unknown to older releases of Holdfast. Correct it, or move this file to {{.path}}.",
-			"name", name, "path", extended,
-		), nil)
-	}
+	d.markIgnored(func(path string) bool {
+		_, key, isInTile := strings.Cut(path, "].")
+		return isInTile && key != "figure" && key != "by" && !strings.HasPrefix(key, "where")
+	})
 	if err := dashboard.Validate(); err != nil {
 		d.AddProblem("tiles", fault.MessageOf(err), nil)
 	}
-	l.config.Dashboards = slices.DeleteFunc(l.config.Dashboards, func(other metrics.Dashboard) bool { return other.Key == dashboard.Key })
-	l.config.Dashboards = append(l.config.Dashboards, dashboard)
-	if l.config.dashboardFiles == nil {
-		l.config.dashboardFiles = map[string]string{}
+	for i, tile := range dashboard.Tiles {
+		isNamed := func(aggregate record.Choice) bool { return strings.EqualFold(aggregate.Key, tile.Figure) }
+		_, err := l.schema.Metrics.Lookup(tile.Figure)
+		if err != nil && tile.Figure != "" && !slices.ContainsFunc(metrics.Aggregates(), isNamed) {
+			d.AddNoticeAt(d.Locate(fmt.Sprintf("tiles[%d].figure", i)), fault.MessageOf(err), nil)
+		}
 	}
-	l.config.dashboardFiles[dashboard.Key] = file
+	l.config.Dashboards = append(l.config.Dashboards, dashboard)
 }
 
 // slaFingerprint returns a checksum of the files that determine the phases and SLA deadlines of tickets.

@@ -1,7 +1,6 @@
 package config
 
-// FileDuties holds the rules for the separation of duties. It has a folder of its own, because the first release rejects unknown keys in
-// roles.yaml but ignores unknown folders.
+// FileDuties holds the rules for the separation of duties.
 const FileDuties = "access/duties.yaml"
 
 // dutiesShape describes FileDuties.

@@ -1,6 +1,6 @@
 package config
 
-// fileExports is not part of the roles file, because earlier releases reject unknown keys there but ignore unknown folders.
+// fileExports holds the ExportPolicy.
 const fileExports = "access/exports.yaml"
 
 // ExportPolicy says whether exporting needs a permission.

@@ -34,6 +34,7 @@ func (l *Loader) loadMacro(file string) {
 		return
 	}
 	defer l.Collect(d)
+	content.Then.Chat = nil // Only rules post.
 	macro := automation.Macro{Key: KeyOf(file), Label: content.Label, Kinds: content.Kinds, Digit: content.Digit}
 	if len(macro.Kinds) == 0 {
 		macro.Kinds = l.schema.ticketKinds()

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// FileRestrictions holds the default restrictions. It has a folder of its own, because older releases ignore unknown folders.
+// FileRestrictions holds the default restrictions.
 const FileRestrictions = "restrictions/defaults.yaml"
 
 // Restrictions name the teams to which records are restricted by default. Each value is a team's name, as written in FileRestrictions.

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/policy"
 )
 
@@ -19,11 +18,10 @@ func (l *Loader) loadRoles() {
 		return
 	}
 	defer l.Collect(d)
-	for i, r := range content.Roles {
+	for _, r := range content.Roles {
 		if !d.hasInvalidKey() {
 			l.roleKeys = append(l.roleKeys, r.Key)
 		}
-		d.warnAboutLaterActions(fmt.Sprintf("roles[%d].may", i), r.May, l.schema.Actions)
 	}
 	l.loadEach(filesRights, func(file string) { l.loadRights(file, content.Roles) })
 	if d.addFindings(policy.Check(content.Roles, l.schema.Actions...)...); len(d.problems) > 0 {
@@ -32,24 +30,6 @@ func (l *Loader) loadRoles() {
 	loaded, err := policy.New(content.Roles, l.schema.Actions...)
 	d.AddError("roles", err)
 	l.config.Policy = loaded
-}
-
-// warnAboutLaterActions adds a notice for each permission in may, a role's list at the YAML path, that is among later: the permissions
-// added after Holdfast's first release. Devices that still run that release would reject the configuration.
-func (d *Document) warnAboutLaterActions(path string, may []string, later []policy.Action) {
-	for i, granted := range may {
-		if slices.ContainsFunc(later, func(a policy.Action) bool { return a.Name == granted }) {
-			d.AddNoticeAt(
-				d.Locate(fmt.Sprintf("%s[%d]", path, i)),
-				i18n.T(
-					"config.permissionBreaksFirstRelease",
-					"Devices that run the first release of Holdfast stop receiving configuration updates because of “{{.permission}}”. Grant it in a file in the folder rights/ instead.",
-					"permission", granted,
-				),
-				nil,
-			)
-		}
-	}
 }
 
 // loadRights adds the actions that a file grants to the given roles.

@@ -2,7 +2,7 @@ package config
 
 import "holdfast/backend/core/i18n"
 
-// fileSignIn has a folder of its own, because earlier releases ignore unknown folders.
+// fileSignIn holds the SignInPolicy.
 const fileSignIn = "computers/sign-in.yaml"
 
 // SignInPolicy says how people sign in on desktops.

@@ -10,8 +10,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// slaOptionsFile is the YAML form of an SLA policy's further options: reminders, approval time and internal agreements. It is kept in a
-// separate folder, which older releases ignore.
+// slaOptionsFile is the YAML form of an SLA policy's further options: reminders, approval time and internal agreements.
 type slaOptionsFile struct {
 	KeepInformed  bool   `yaml:"keep_informed"`
 	WhenReopened  string `yaml:"when_reopened"`

@@ -3,7 +3,6 @@ package config
 import (
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -29,16 +28,6 @@ func (l *Loader) loadTemplate(file string) {
 		if section.CompleteTemplate != nil {
 			section.CompleteTemplate(&content)
 		}
-	}
-	if len(content.Tasks) > 0 && path.Dir(file) != path.Dir(filesLaterTemplate) {
-		l.config.Notices = append(l.config.Notices, fileProblem(
-			file,
-			i18n.T(
-				"config.fileBreaksFirstRelease",
-				"Devices that run the first release of Holdfast stop receiving configuration updates because of this file. Move it to {{.path}}.",
-				"path", "templates/kinds/"+path.Base(file),
-			),
-		))
 	}
 	for i := range content.Tasks {
 		content.Tasks[i].File = file

@@ -1,8 +1,12 @@
 package config
 
 import (
+	"context"
 	"fmt"
+	"maps"
 	"slices"
+
+	"github.com/go-git/go-git/v5/plumbing"
 
 	"holdfast/backend/engine/reference"
 )
@@ -42,9 +46,11 @@ func (r *Repository) ReadFile(commit Hash, path string) (string, error) {
 	defer r.mu.Unlock()
 	storage := r.cachedStorage()
 	files, err := readBlobs(storage, commit)
-	hash, exists := files[path]
-	if err != nil || !exists {
+	if err != nil {
 		return "", err
 	}
-	return readText(storage, hash)
+	former, _ := formerPath(path)
+	maps.DeleteFunc(files, func(file string, _ plumbing.Hash) bool { return file != path && file != former })
+	tree, err := readTexts(context.Background(), storage, files)
+	return tree.withCurrentPaths()[path], err
 }

@@ -66,7 +66,7 @@ func (c *Configuration) NamedRecords() []NamedRecord {
 	}
 	for _, dashboard := range c.Dashboards {
 		for i := range dashboard.Tiles {
-			n.in(c.dashboardFiles[dashboard.Key], dashboard.Label).addFilters(dashboard.Tiles[i].Where, dashboard.Tiles[i].With)
+			n.in(DashboardPath(dashboard.Key), dashboard.Label).addFilters(dashboard.Tiles[i].Where, dashboard.Tiles[i].With)
 		}
 	}
 	for _, section := range c.schema.Sections {

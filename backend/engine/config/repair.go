@@ -156,7 +156,11 @@ func (r *Repository) SalvageTree(ctx context.Context, folder, published Hash) (T
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
-	fallback, err := readTree(ctx, s, published)
+	files, err := readBlobs(s, published)
+	if err != nil {
+		return nil, err
+	}
+	fallback, err := readTexts(ctx, s, files)
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +179,7 @@ func (r *Repository) SalvageTree(ctx context.Context, folder, published Hash) (T
 	}
 	found := Tree{}
 	salvageFiles(s, folder.object(), "", fallback, found)
-	return found, wrapCorrupt(err, "config.Remnant")
+	return found.withCurrentPaths(), wrapCorrupt(err, "config.Remnant")
 }
 
 var errPublished = errors.New("this version was published")

@@ -25,19 +25,17 @@ type FileShape struct {
 
 // Patterns of the files.
 const (
-	filePriorities = "priorities.yaml"
-	fileCategories = "categories.yaml"
-	fileChoices    = "choices.yaml"
-	fileRoles      = "roles.yaml"
-	filesCalendar  = "calendars/*.yaml"
-	filesSLA       = "sla/*.yaml"
-	filesTemplate  = "templates/*.yaml"
-	filesMapping   = "mappings/*.yaml"
-	filesRunbook   = "runbooks/*.md"
-	fileReadme     = "README.md"
-	// fileTicketDefaults is in a folder of its own, because older releases reject unknown files and entries but ignore unknown folders.
+	filePriorities     = "priorities.yaml"
+	fileCategories     = "categories.yaml"
+	fileChoices        = "choices.yaml"
+	fileRoles          = "roles.yaml"
+	filesCalendar      = "calendars/*.yaml"
+	filesSLA           = "sla/*.yaml"
+	filesTemplate      = "templates/*.yaml"
+	filesMapping       = "mappings/*.yaml"
+	filesRunbook       = "runbooks/*.md"
+	fileReadme         = "README.md"
 	fileTicketDefaults = "defaults/tickets.yaml"
-	// filesLaterWorkflow are in such a folder for the same reason.
 	folderWorkflows    = "workflows"
 	filesLaterWorkflow = "workflows/kinds/*.yaml"
 	filesLaterTemplate = "templates/kinds/*.yaml"
@@ -52,11 +50,6 @@ const (
 	filesRecurring     = "recurring/*.yaml"
 	filesDashboard     = "dashboards/*.yaml"
 	filesMacro         = "macros/*.yaml"
-	// filesExtendedDashboard hold the dashboards that older releases would reject; see DashboardPaths. The folder is not inside
-	// dashboards/, because those releases list every file below it.
-	filesExtendedDashboard = "extended-dashboards/*.yaml"
-	// filesChatRule are apart from filesAutomation, because older releases reject a rule with an action that they do not know.
-	filesChatRule = "chat-rules/*.yaml"
 )
 
 // Files describes every file that a configuration may have, for the editor and for people.
@@ -136,12 +129,7 @@ func (s *Schema) engineFiles() []FileShape {
 		},
 		{
 			filesDashboard, i18n.T("config.aboutDashboard", "A dashboard: its metrics and the roles that it is for."), false,
-			dashboardShape(OneOf("the metric", s.Metrics.Names()...)), 190,
-		},
-		{
-			filesExtendedDashboard,
-			i18n.T("config.aboutExtendedDashboard", "A dashboard with all report options. It replaces a dashboard of the same name."),
-			false, extendedDashboardShape(), 195,
+			s.dashboardShape(), 190,
 		},
 		{
 			filesMacro, i18n.T("config.aboutMacro", "A macro: several edits and a text, applied with one keystroke."), false, macroShape(),
@@ -173,11 +161,6 @@ func (s *Schema) engineFiles() []FileShape {
 		{
 			filesAutomation, i18n.T("config.aboutAutomation", "An automation rule that runs when something happens to a record."), false,
 			automationShape(), 270,
-		},
-		{
-			filesChatRule,
-			i18n.T("config.aboutChatRule", "An automation rule that also posts to Slack, Microsoft Teams, Mattermost or ntfy."), false,
-			chatRuleShape(), 275,
 		},
 		{
 			filesRecurring, i18n.T("config.aboutRecurring", "A record that is created on a recurring schedule."), false, s.recurringShape(),

@@ -8,18 +8,18 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// StoredPath returns the path at which a file is stored, given the path by which people know it. The first release rejects a configuration
-// with unknown file names in the folders that it knows, but ignores unknown folders. The workflows of kinds that were added later are
-// therefore stored in a new folder, so that devices with that release keep following the configuration.
+// StoredPath returns the path of a file, given another by which people or scripts know it: one in a former folder, or workflows/KIND.yaml
+// for a workflow that belongs in workflows/kinds/.
 func (s *Schema) StoredPath(file string) string {
 	folder, name := path.Split(file)
 	if kind, isYAML := strings.CutSuffix(name, ".yaml"); isYAML && folder == folderWorkflows+"/" && !s.hasOwnWorkflowFile(kind) {
 		return laterWorkflowPath(kind)
 	}
-	return file
+	current, _ := currentPath(file)
+	return current
 }
 
-// laterWorkflowPath returns where the workflow of a kind that was added after the first release is stored; see StoredPath.
+// laterWorkflowPath returns where the workflow of one of the laterKinds is stored.
 func laterWorkflowPath(kind string) string { return strings.Replace(filesLaterWorkflow, "*", kind, 1) }
 
 // hasOwnWorkflowFile reports whether an ITSM area lists workflows/<kind>.yaml among the files of its own configuration section.
@@ -30,7 +30,7 @@ func (s *Schema) hasOwnWorkflowFile(kind string) bool {
 	})
 }
 
-// laterKinds returns the kinds with a workflow for which the first release has no file.
+// laterKinds returns the kinds whose workflow is built in, unless a file in workflows/kinds/ replaces it.
 func (s *Schema) laterKinds() []string {
 	var kinds []string
 	for _, kind := range s.Kinds {

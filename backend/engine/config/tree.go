@@ -25,27 +25,35 @@ func objectHeader(kind plumbing.ObjectType, size int) []byte {
 	return []byte(kind.String() + " " + strconv.Itoa(size) + "\x00")
 }
 
-// ReadTree returns all files of a commit.
+// ReadTree returns all files of a commit. Those of former folders have their current paths.
 func (r *Repository) ReadTree(ctx context.Context, commit Hash) (Tree, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return readTree(ctx, r.cachedStorage(), commit)
 }
 
-// readTree returns the content of every file of a commit, by path. The caller holds the repository's lock.
+// readTree returns the content of every file of a commit, by its current path. The caller holds the repository's lock.
 func readTree(ctx context.Context, s *objectStore, commit Hash) (Tree, error) {
 	files, err := readBlobs(s, commit)
 	if err != nil {
 		return nil, err
 	}
+	tree, err := readTexts(ctx, s, files)
+	return tree.withCurrentPaths(), err
+}
+
+// readTexts returns the content of files by the paths at which they are stored.
+func readTexts(ctx context.Context, s *objectStore, files blobs) (Tree, error) {
 	tree := make(Tree, len(files))
 	for path, hash := range files {
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		if tree[path], err = readText(s, hash); err != nil {
+		text, err := readText(s, hash)
+		if err != nil {
 			return nil, err
 		}
+		tree[path] = text
 	}
 	return tree, nil
 }

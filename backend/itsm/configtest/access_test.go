@@ -56,7 +56,7 @@ func TestOneBoxOfTheMatrixChangesNoOtherRight(t *testing.T) {
 	}
 	if notices := load(t, tree).Notices; len(notices) > 0 || !strings.HasPrefix(tree["roles.yaml"], "# A person") ||
 		strings.Contains(tree["roles.yaml"], "problem") {
-		t.Errorf("roles.yaml has lost its comment or breaks the first release: %v\n%s", notices, tree["roles.yaml"])
+		t.Errorf("roles.yaml has lost its comment or has notices: %v\n%s", notices, tree["roles.yaml"])
 	}
 }
 

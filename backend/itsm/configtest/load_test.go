@@ -350,25 +350,24 @@ func TestUnknownNamesAreNotices(t *testing.T) {
 	}
 }
 
-// The first release rejects unknown file names in the folders that it knows, and ignores other folders.
-func TestLaterWorkflowsAreStoredWhereOldDevicesIgnoreThem(t *testing.T) {
+func TestABuiltInWorkflowIsReplacedUnderEitherPath(t *testing.T) {
 	place := itsm.ConfigSchema().StoredPath("workflows/problem.yaml")
 	if place != "workflows/kinds/problem.yaml" || itsm.ConfigSchema().StoredPath("workflows/incident.yaml") != "workflows/incident.yaml" ||
 		itsm.ConfigSchema().StoredPath("sla/x.yaml") != "sla/x.yaml" {
 		t.Fatalf("kept at %s", place)
 	}
 	const cycle = "states:\n  - {key: new, label: Noticed, phase: open, initial: true}\n  - {key: done, label: Done, phase: closed}\ntransitions:\n  - {from: new, to: done, label: End}\n"
-	for file, notices := range map[string]int{place: 0, "workflows/problem.yaml": 1} {
+	for _, file := range []string{place, "workflows/problem.yaml"} {
 		tree := starter(t)
 		tree[file] = cycle
 		made := load(t, tree)
-		if made.Workflows["problem"] == nil || made.Workflows["problem"].Label("new") != "Noticed" || len(made.Notices) != notices {
+		if made.Workflows["problem"] == nil || made.Workflows["problem"].Label("new") != "Noticed" || len(made.Notices) != 0 {
 			t.Errorf("%s: %+v", file, made.Notices)
 		}
 	}
 }
 
-// Whoever may work on tickets may work on problems too, until a role names them. That grant is in a folder that old devices ignore.
+// Whoever may work on tickets may work on problems too, until a role names them.
 func TestALaterKindInheritsItsRightsUntilARoleNamesIt(t *testing.T) {
 	tree := starter(t)
 	delete(tree, "rights/roles.yaml") // so that problems inherit
@@ -386,8 +385,8 @@ func TestALaterKindInheritsItsRightsUntilARoleNamesIt(t *testing.T) {
 	delete(tree, "rights/problems.yaml")
 	tree["roles.yaml"] = strings.Replace(tree["roles.yaml"], "may: [ticket.create]", "may: [ticket.create, problem.create]", 1)
 	made = load(t, tree)
-	if len(made.Notices) != 1 || !strings.Contains(made.Notices[0].What.String(), "rights/") {
-		t.Errorf("nobody is told that old devices stop at it: %+v", made.Notices)
+	if len(made.Notices) != 0 || !made.Policy.May([]string{"requester"}, "problem.create").Allowed {
+		t.Errorf("roles.yaml does not grant the permission: %+v", made.Notices)
 	}
 }
 

@@ -29,7 +29,7 @@ const (
 var files = map[string]string{
 	"automation/route.yaml":     "label: Route\nwhen: [created]\nif: {title: [route]}\nthen: {tags: [done], " + allFields + "}",
 	"automation/condition.yaml": "label: If\nwhen: [created]\nif: {service: [Old service]}\nunless: {team: [Old team]}\nthen: {tags: [x]}",
-	"chat-rules/announce.yaml":  "label: Say\nwhen: [created]\nif: {title: [say]}\nthen: {chat: [{channel: Old channel, text: Hello}]}",
+	"automation/announce.yaml":  "label: Say\nwhen: [created]\nif: {title: [say]}\nthen: {chat: [{channel: Old channel, text: Hello}]}",
 	"macros/pass.yaml":          "label: Pass\nthen: {tags: [done], " + allFields + "}",
 	"replies/pass.yaml":         "label: Pass\ntext: Passed on.\ntags: [done]\n" + allFields,
 	"recurring/tapes.yaml": "label: Tapes\nevery: day\ncalendar: always\nat: \"08:00\"\ntags: [done]\n" +

@@ -23,7 +23,7 @@ func TestFiltersAreListedAndFollowAMerge(t *testing.T) {
 		"title": "Share", "figure": "created", "figure_where": []string{"team=Old team", "assignee!=Leo"},
 		"report_with": "percent_of:created?where=service%3DVPN",
 	})
-	const file = "extended-dashboards/network.yaml"
+	const file = "dashboards/network.yaml"
 	o.PublishFile(t, file, "label: N\nperiod: 30d\ntiles: [{figure: created, where: [team=Old team, assignee=Leo, service=VPN]}]\n")
 	assertListed := func(ids ...string) {
 		t.Helper()

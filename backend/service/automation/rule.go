@@ -37,7 +37,7 @@ const EmptyValue = "none"
 
 // Rule is an automation rule.
 type Rule struct {
-	Key   string // the name of its file; for a chat rule, with its folder
+	Key   string // identifies it in the log of runs; derived from the name of its file
 	Label string
 	Kinds []string
 	On    []Event

@@ -63,6 +63,8 @@ type Service struct {
 	retryRequested atomic.Bool // overtaken publications must be looked for once publishing is free
 	// announced holds the other people's edits that a publisher was last told of, and accepted those that they agreed to. mu guards both.
 	announced, accepted sharedEdits
+	// migrated is the last published version in which MigrateFolders found nothing to do. mu guards it.
+	migrated config.Hash
 	// refused says why the published version is not active, or is empty if it is.
 	refused atomic.Pointer[i18n.Text]
 	// changed holds a value after another version has come into force, so that derived data is recomputed.
@@ -121,6 +123,9 @@ func (se *Service) load(ctx context.Context) error {
 	}
 	if err := se.activateNewestValid(ctx, head); err != nil {
 		return err
+	}
+	if err := se.restoreDraftDeletions(ctx, head); err != nil { // Damage is found again below, and repaired.
+		se.env.Log.Warn("the draft could not be checked for deletions of moved files", "error", err)
 	}
 	err = se.applyPublished(ctx)
 	if fault.Is(err, fault.DiskFull) && se.env.Store.ReadOnly() {
@@ -239,7 +244,7 @@ func (se *Service) activate(ctx context.Context, commit config.Hash) error {
 	if err != nil {
 		return err
 	}
-	value, problems := se.env.Schema.Load(tree)
+	value, problems := se.env.Schema.LoadPublished(tree)
 	if len(problems) > 0 {
 		return fault.New(fault.Invalid, "program.enforce",
 			i18n.T(

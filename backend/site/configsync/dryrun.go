@@ -24,6 +24,7 @@ const maxDryRunExamples = 50
 // rule, is fault.Invalid.
 func (se *Service) DryRunRule(ctx context.Context, name, text string, all bool) (configedit.RuleDryRun, error) {
 	const op = "program.Rehearse"
+	name = se.env.Schema.StoredPath(name)
 	loaded, err := se.loadDraftWith(ctx, op, name, text)
 	if err != nil {
 		return configedit.RuleDryRun{}, err

@@ -113,7 +113,7 @@ func (se *Service) readRulebook(commit config.Hash) *desk.Rulebook {
 		se.env.Log.Warn("an earlier configuration version cannot be read; SLAs use the current version", "error", err)
 		return nil
 	}
-	value, problems := se.env.Schema.Load(tree)
+	value, problems := se.env.Schema.LoadPublished(tree)
 	if len(problems) > 0 {
 		return nil
 	}

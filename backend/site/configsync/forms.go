@@ -28,6 +28,7 @@ type Occurrences func(loaded *config.Configuration, key string, now time.Time, l
 // Form parses a file for a form or, if value is set, first writes that value into the text. It also returns the file's errors and the next
 // times of a calendar without errors, or of a schedule if the whole draft has none. Nothing is saved.
 func (se *Service) Form(ctx context.Context, name, text string, value map[string]any) (configedit.ConfigForm, error) {
+	name = se.env.Schema.StoredPath(name)
 	schema, known := se.env.Schema.Describe(name)
 	if !known {
 		return configedit.ConfigForm{}, fault.New(

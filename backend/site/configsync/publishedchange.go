@@ -29,7 +29,7 @@ func (se *Service) readPublication(r record.Reader, from, to string, pack []byte
 	if err != nil {
 		return change, err
 	}
-	change.Before, _ = se.env.Schema.Load(before)
+	change.Before, _ = se.env.Schema.LoadPublished(before)
 	if change.After, _ = se.env.Schema.Load(after); change.After != nil {
 		change.Reinterpreted = se.refusals(base, after)
 	}

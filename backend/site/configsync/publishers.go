@@ -52,7 +52,9 @@ func publisherOf(se *Service, version *Version, file string) (record.ID, error) 
 		if err != nil || content != version.Tree[file] {
 			return person, err
 		}
-		person = row.Author
+		if row.Action != desk.ActionMigrate { // It only moves files, and must never lend them the system's authority.
+			person = row.Author
+		}
 	}
 	return person, err
 }

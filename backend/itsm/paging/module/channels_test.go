@@ -131,8 +131,8 @@ func TestARulePostsToChatOnceAndRetries(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	chat := channelstest.Start(t, channel.Slack)
 	saveChannel(t, p, chat)
-	p.PublishFile(t, "chat-rules/new.yaml", "label: New\nwhen: [created]\nthen:\n  chat:\n    - {channel: slack, text: 'New: {title}'}\n")
-	p.PublishFile(t, "chat-rules/lost.yaml", "label: Lost\nwhen: [created]\nthen:\n  chat:\n    - {channel: nowhere, text: Lost}\n")
+	p.PublishFile(t, "automation/new.yaml", "label: New\nwhen: [created]\nthen:\n  chat:\n    - {channel: slack, text: 'New: {title}'}\n")
+	p.PublishFile(t, "automation/lost.yaml", "label: Lost\nwhen: [created]\nthen:\n  chat:\n    - {channel: nowhere, text: Lost}\n")
 	chat.SetFailing(true)
 	id := p.CreateIncident(t, apptest.Fields{"title": "<!channel> *down*"})
 	traffic := "/records/" + chat.Config.ID.String() + "/traffic"

@@ -26,7 +26,7 @@ func TestChannelsGetOnlyTheNumberOfARestrictedIncident(t *testing.T) {
 	p.Create(t, "rota", apptest.Fields{
 		"title": "Nights", "members": []string{otto}, "called_last": hanna, "first_hand_over": p.Clock.Now().Add(-time.Hour), "zone": "UTC",
 	})
-	p.PublishFile(t, "chat-rules/new.yaml", "label: New\nwhen: [created]\nthen:\n  chat:\n    - {channel: slack, text: 'New: {title}'}\n")
+	p.PublishFile(t, "automation/new.yaml", "label: New\nwhen: [created]\nthen:\n  chat:\n    - {channel: slack, text: 'New: {title}'}\n")
 	p.Clock.Advance(time.Second)
 	id := p.CreateIncident(t, apptest.Fields{"title": connectiontest.Marker, "impact": "1", "urgency": "3", "restricted_to": hr})
 	apptest.AssertContains(t, chat.WaitFor(t, 1)[0].Text, "INC-LYO-00001", "Restricted record")

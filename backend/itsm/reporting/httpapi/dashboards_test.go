@@ -57,25 +57,22 @@ func dashboardFiles(t *testing.T, p *apptest.App) (paths []string) {
 	return paths
 }
 
-func TestADashboardWithNewOptionsIsStoredWhereOlderReleasesIgnoreIt(t *testing.T) {
+func TestADashboardIsStoredInOneFileWhateverItsOptions(t *testing.T) {
 	p := apptest.New(t)
-	const basic, extended = "dashboards/team.yaml", "extended-dashboards/team.yaml"
-	for _, step := range []struct {
-		tile  metrics.Tile
-		files []string
-	}{
-		{metrics.Tile{Figure: "sla", Title: "SLA: #1 \"goal\"", Target: ">= 95 %", Chart: "line", Width: 2}, []string{extended}},
-		{metrics.Tile{Figure: "created", By: "team", Where: []string{"priority=1"}}, []string{basic}},
-		{metrics.Tile{Figure: "created", Title: "2026", Target: "20", From: "2026-01-01"}, []string{basic, extended}},
+	for _, tile := range []metrics.Tile{
+		{Figure: "sla", Title: "SLA: #1 \"goal\"", Target: ">= 95 %", Chart: "line", Width: 2},
+		{Figure: "created", By: "team", Where: []string{"priority=1"}},
+		{Figure: "created", Title: "2026", Target: "20", From: "2026-01-01"},
 	} {
-		dashboard := metrics.Dashboard{Key: "team", Label: "Team", Roles: []string{}, Period: "30d", Tiles: []metrics.Tile{step.tile}}
+		dashboard := metrics.Dashboard{Key: "team", Label: "Team", Roles: []string{}, Period: "30d", Tiles: []metrics.Tile{tile}}
 		if saved := apptest.Call[reportingservice.DashboardSaved](t, p, http.MethodPut, "/dashboards/team", dashboard); !saved.Published {
-			t.Fatalf("%+v was not published", step.tile)
+			t.Fatalf("%+v was not published", tile)
 		}
 		p.Settle(t)
 		listed := apptest.Get[reportingservice.DashboardList](t, p, "/dashboards").Dashboards[len(metrics.DefaultDashboards()):]
-		if files := dashboardFiles(t, p); !slices.Equal(files, step.files) || !reflect.DeepEqual(listed, []metrics.Dashboard{dashboard}) {
-			t.Errorf("%+v is stored in %v and listed as %+v", step.tile, files, listed)
+		files := dashboardFiles(t, p)
+		if !slices.Equal(files, []string{"dashboards/team.yaml"}) || !reflect.DeepEqual(listed, []metrics.Dashboard{dashboard}) {
+			t.Errorf("%+v is stored in %v and listed as %+v", tile, files, listed)
 		}
 	}
 	apptest.Post[reportingservice.DashboardSaved](t, p, "/dashboards/team/delete", nil)
@@ -101,26 +98,6 @@ func TestADashboardIsNotSavedUnlessEveryTileCanBeComputed(t *testing.T) {
 	}
 	if files := dashboardFiles(t, p); len(files) > 0 {
 		t.Errorf("refused dashboards left %v", files)
-	}
-}
-
-func TestABasicDashboardFileRejectsWhatOlderReleasesWould(t *testing.T) {
-	p := apptest.New(t)
-	const path = "dashboards/desk.yaml"
-	for text, accepted := range map[string]bool{
-		"period: 30d\ntiles: [{figure: sla, by: Service level, where: [team=-]}]": true,
-		"period: quarter\ntiles: [{figure: sla}]":                                 false,
-		"period: 30d\ntiles: [{figure: mtta}]":                                    false,
-		"period: 30d\ntiles: [{figure: sla, by: 'team,week'}]":                    false,
-		"period: 30d\ntiles: [{figure: sla, by: fiscal_year}]":                    false,
-		"period: 30d\ntiles: [{figure: cost, by: customer}]":                      false,
-		"period: 30d\ntiles: [{figure: sla, where: ['priority!=1']}]":             false,
-	} {
-		before, _ := p.Services().Config.File(t.Context(), path, "")
-		result, err := p.Parts().Config.Edit(t.Context(), path, "label: Desk\n"+text, before.Commit)
-		if err != nil || (len(result.Problems) == 0) != accepted {
-			t.Errorf("%q gives %+v, %v", text, result.Problems, err)
-		}
 	}
 }
 

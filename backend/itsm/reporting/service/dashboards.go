@@ -71,42 +71,30 @@ func DraftDashboards(ctx context.Context, draft configedit.Repository) (dashboar
 	status, err := draft.Status(ctx)
 	for _, info := range status.Files {
 		dashboard := metrics.Dashboard{Key: config.KeyOf(info.Path)}
-		basic, extended := config.DashboardPaths(dashboard.Key)
-		isExtended := func(file configedit.ConfigFileInfo) bool { return file.Path == extended }
-		if !isExtended(info) && (info.Path != basic || slices.ContainsFunc(status.Files, isExtended)) {
+		if info.Path != config.DashboardPath(dashboard.Key) {
 			continue
 		}
 		file, err := draft.File(ctx, info.Path, "")
-		if err == nil && budget.UnmarshalYAML([]byte(file.Text), &dashboard) == nil && dashboard.Validate() == nil &&
-			(isExtended(info) || config.IsBasicDashboard(dashboard)) {
+		if err == nil && budget.UnmarshalYAML([]byte(file.Text), &dashboard) == nil && dashboard.Validate() == nil {
 			dashboards = append(dashboards, dashboard)
 		}
 	}
 	return dashboards, err
 }
 
-// WriteDashboardFiles writes files to the configuration draft, and removes those without content. It also publishes the draft, unless that
-// has other edits or the user may not publish.
-func WriteDashboardFiles(
-	ctx context.Context, draft configedit.Repository, message string, edits []config.FileEdit,
-) (DashboardSaved, error) {
+// writeDashboardFile writes a dashboard's file to the configuration draft, or removes it if text is empty. It also publishes the draft,
+// unless that has other edits or the user may not publish.
+func writeDashboardFile(ctx context.Context, draft configedit.Repository, key, text, message string) (DashboardSaved, error) {
 	status, err := draft.Status(ctx)
 	if err != nil {
 		return DashboardSaved{}, err
 	}
-	edited := false
-	for _, edit := range edits {
-		before, _ := draft.File(ctx, edit.Path, "") // a new dashboard has no file yet
-		if before.Text == edit.Content {
-			continue
-		}
-		if _, err := draft.Edit(ctx, edit.Path, edit.Content, before.Commit); err != nil {
-			return DashboardSaved{}, err
-		}
-		edited = true
-	}
-	if !edited || status.Draft.Changed > 0 {
+	before, _ := draft.File(ctx, config.DashboardPath(key), "") // a new dashboard has no file yet
+	if before.Text == text {
 		return DashboardSaved{status.Draft.Changed == 0}, nil
+	}
+	if _, err := draft.Edit(ctx, config.DashboardPath(key), text, before.Commit); err != nil || status.Draft.Changed > 0 {
+		return DashboardSaved{}, err
 	}
 	publication, err := draft.Publish(ctx, message)
 	if fault.Is(err, fault.Forbidden) {
@@ -116,24 +104,19 @@ func WriteDashboardFiles(
 	return DashboardSaved{slices.Contains([]string{"published", "merged", "waiting"}, publication.State)}, err
 }
 
-// SaveDashboard validates a dashboard and writes it to the configuration. One that needs the extended file leaves its basic file as it is,
-// so that devices with an older release keep the last version that they can show.
+// SaveDashboard validates a dashboard and writes it to the configuration.
 func SaveDashboard(
 	ctx context.Context, r *site.ReadContext, draft configedit.Repository, key string, dashboard metrics.Dashboard,
 ) (DashboardSaved, error) {
 	text, err := yaml.Marshal(dashboard)
-	if err := cmp.Or(checkDashboard(ctx, r, dashboard), err); err != nil {
+	refusal := r.Desk.Features().Require("api.saveDashboard", config.UnifiedFolders)
+	if err := cmp.Or(refusal, checkDashboard(ctx, r, dashboard), err); err != nil {
 		return DashboardSaved{}, err
 	}
-	basic, extended := config.DashboardPaths(key)
-	edits := []config.FileEdit{{Path: extended, Content: string(text)}}
-	if config.IsBasicDashboard(dashboard) {
-		edits = []config.FileEdit{{Path: basic, Content: string(text)}, {Path: extended}}
-	}
-	return WriteDashboardFiles(ctx, draft, "Dashboard "+dashboard.Label, edits)
+	return writeDashboardFile(ctx, draft, key, string(text), "Dashboard "+dashboard.Label)
 }
 
-// DeleteDashboard removes a dashboard's files from the configuration. It fails with fault.NotFound if there are none.
+// DeleteDashboard removes a dashboard's file from the configuration. It fails with fault.NotFound if there is none.
 func DeleteDashboard(ctx context.Context, draft configedit.Repository, key string) (DashboardSaved, error) {
 	drafted, err := DraftDashboards(ctx, draft)
 	if err != nil {
@@ -145,8 +128,5 @@ func DeleteDashboard(ctx context.Context, draft configedit.Repository, key strin
 			"reporting.dashboardNotStored", "This dashboard is not stored in the configuration, so it cannot be deleted.",
 		))
 	}
-	basic, extended := config.DashboardPaths(key)
-	return WriteDashboardFiles(
-		ctx, draft, "Delete dashboard "+drafted[at].Label, []config.FileEdit{{Path: basic}, {Path: extended}},
-	)
+	return writeDashboardFile(ctx, draft, key, "", "Delete dashboard "+drafted[at].Label)
 }

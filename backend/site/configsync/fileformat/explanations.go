@@ -419,9 +419,7 @@ var dashboardKeys = explanations{
 	"tiles.figure": i18n.T("fileformat.dashboardTilesFigure", "The metric that the tile shows."),
 	"tiles.by":     i18n.T("fileformat.dashboardTilesBy", "What it is grouped by, such as team or time."),
 	"tiles.where":  i18n.T("fileformat.dashboardTilesWhere", "Filters, such as priority=1."),
-}
-
-var extendedDashboardKeys = dashboardKeys.with("tiles.", explanations{
+}.with("tiles.", explanations{
 	"kind":       i18n.T("fileformat.dashboardTilesKind", "The record type that is counted or summed. Default: tickets."),
 	"field":      i18n.T("fileformat.dashboardTilesField", "The numeric field of a sum, average, median or percentile."),
 	"date":       i18n.T("fileformat.dashboardTilesDate", "The date field to which the period applies."),
@@ -761,7 +759,6 @@ var byPattern = map[string]explanations{
 	"replies/*.yaml":                  replyKeys,
 	"frameworks/*.yaml":               withTranslatedTitles(frameworkKeys),
 	"dashboards/*.yaml":               dashboardKeys,
-	"extended-dashboards/*.yaml":      extendedDashboardKeys,
 	"macros/*.yaml":                   macroKeys,
 	"approvals/*.yaml":                approvalsKeys,
 	"forms/*.yaml":                    formKeys,
@@ -771,7 +768,6 @@ var byPattern = map[string]explanations{
 	"paper/letterhead.yaml":           letterheadKeys,
 	"computers/sign-in.yaml":          signInKeys,
 	"automation/*.yaml":               automationKeys,
-	"chat-rules/*.yaml":               automationKeys,
 	"recurring/*.yaml":                recurringKeys,
 	"changes/rules.yaml":              changeRulesKeys,
 	"changes/periods/*.yaml":          periodKeys,

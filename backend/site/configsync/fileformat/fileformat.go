@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/service/metrics"
 )
 
 // Key is one key of a file with its explanation.
@@ -62,6 +63,11 @@ func labelOf(schema *config.Schema, key, value string) i18n.Text {
 		for _, metric := range schema.Metrics {
 			if metric.Name == value {
 				return metric.Label
+			}
+		}
+		for _, aggregate := range metrics.Aggregates() {
+			if aggregate.Key == value {
+				return i18n.Term(aggregate.Label)
 			}
 		}
 	}

@@ -9,7 +9,7 @@ import { type Mapping, type UpdateValue, getMapping, getMappings, getString, wit
 import { RemoveButton } from './PresetFields';
 import classes from './sla.module.css';
 
-/** Edits the messages that a chat rule posts (the list "then.chat" in its file), each with a channel and a text. */
+/** Edits the messages that a rule posts (the list "then.chat" in its file), each with a channel and a text. */
 export function ChatPosts({ value, change }: { value: Mapping; change: UpdateValue }) {
   const messages = useText().channels;
   const { data, error } = useQuery(channelQueries.all());

@@ -6,8 +6,8 @@ import { api } from '@/bridge/api';
 import { toasts } from '@/state/toasts';
 import { FileEditor } from './FileEditor';
 
-const path = 'chat-rules/announce.yaml';
-/** Returns the text of a chat rule. JSON is valid YAML. */
+const path = 'automation/announce.yaml';
+/** Returns the text of a rule that posts to a chat. JSON is valid YAML. */
 const rule = (label: string, text: string) => `{"label":"${label}","then":{"chat":[{"text":${JSON.stringify(text)}}]}}`;
 
 const renderEditor = () =>

@@ -144,11 +144,11 @@ const forms: readonly FormDefinition[] = [
     ),
   },
   {
-    pathPattern: /^(automation|chat-rules)\/[^/]+\.yaml$/,
+    pathPattern: /^automation\/[^/]+\.yaml$/,
     show: ({ path, form, change }) => (
       <>
         <AutomationForm value={form.value} change={change} />
-        {path.startsWith('chat-rules/') && <ChatPosts value={form.value} change={change} />}
+        <ChatPosts value={form.value} change={change} />
         <DryRun path={path} text={form.text} invalid={(form.problems ?? []).length > 0} />
       </>
     ),

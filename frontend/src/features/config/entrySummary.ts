@@ -32,7 +32,6 @@ const summaries: Partial<Record<Topic['id'], Summary>> = {
   templates: (t, value) => [kindName(t, getString(value, 'kind')), getString(value, 'description')],
   replies: (_, value) => [getString(value, 'text')],
   automation: triggers,
-  chatRules: triggers,
   forms: (t, value) => {
     const services = getStrings(value, 'services').map((name) => (name === '*' ? t.formBuilder.allServices : name));
     return [

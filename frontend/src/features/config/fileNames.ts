@@ -8,7 +8,7 @@ import { folderOf, isRunbook, isSlaOptions, keyOf, slaPolicyPath, topicOf } from
 export const DraftFiles = createContext<readonly ConfigFileInfo[]>([]);
 
 /** Holdfast ships no entries in these folders, so their labels are never translated. */
-const ownLabelFolders = ['automation/', 'chat-rules/', 'recurring/', 'changes/periods/', 'runbooks/'];
+const ownLabelFolders = ['automation/', 'recurring/', 'changes/periods/', 'runbooks/'];
 
 /** Returns the name of an entry: its label, the record type that it is named after, or else the words of its key. */
 export function entryName(t: Catalogue, path: string, files: readonly ConfigFileInfo[]): string {

@@ -11,7 +11,6 @@ const ruleLabels: KeyLabels = ({ automation: labels }) => [
 /** What the forms call the keys of their files, by the files' top folder. */
 const labelsByFolder: Record<string, KeyLabels> = {
   automation: ruleLabels,
-  'chat-rules': ruleLabels,
   macros: (t) => [
     ['label', t.macros.name],
     ['then', t.automation.then],

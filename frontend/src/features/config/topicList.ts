@@ -40,7 +40,6 @@ export const topics: readonly Topic[] = [
   { id: 'calendars', slug: 'calendars', group: 'serviceLevels', path: 'calendars/' },
   { id: 'changesPeriods', slug: 'maintenance-windows', group: 'serviceLevels', path: 'changes/periods/' },
   { id: 'automation', slug: 'automation', group: 'automation', path: 'automation/' },
-  { id: 'chatRules', slug: 'chat-rules', group: 'automation', path: 'chat-rules/' },
   { id: 'recurring', slug: 'recurring', group: 'automation', path: 'recurring/' },
   { id: 'macros', slug: 'macros', group: 'automation', path: 'macros/' },
   { id: 'replies', slug: 'canned-responses', group: 'automation', path: 'replies/' },

@@ -1201,7 +1201,6 @@ export interface Messages {
       calendars: string;
       changesPeriods: string;
       automation: string;
-      chatRules: string;
       recurring: string;
       macros: string;
       replies: string;
@@ -1227,7 +1226,6 @@ export interface Messages {
       calendars: string;
       changesPeriods: string;
       automation: string;
-      chatRules: string;
       recurring: string;
       macros: string;
       replies: string;
@@ -1260,7 +1258,6 @@ export interface Messages {
     fields: string;
     forms: string;
     templates: string;
-    chatRules: string;
     precedence: string;
     exports: string;
     signIn: string;
@@ -4708,6 +4705,7 @@ export interface Messages {
     follow_rename: string;
     unmerge: string;
     fulfil: string;
+    migrate: string;
     automate: string;
     recur: string;
     quiet: string;
@@ -6736,7 +6734,6 @@ export interface Messages {
       fields: string;
       forms: string;
       templates: string;
-      chatRules: string;
       precedence: string;
       exports: string;
       signIn: string;

@@ -1,4 +1,4 @@
-# Weitere Berechtigungen der Rollen aus roles.yaml. Sie stehen hier, weil die erste Holdfast-Version sie dort ablehnen würde.
+# Weitere Berechtigungen der Rollen aus roles.yaml.
 rights:
   - role: requester
     may:

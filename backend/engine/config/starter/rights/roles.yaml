@@ -1,4 +1,4 @@
-# Further permissions of the roles in roles.yaml. They are kept here because the first release of Holdfast would reject them there.
+# Further permissions of the roles in roles.yaml.
 rights:
   - role: requester
     may:

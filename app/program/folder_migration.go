@@ -1,0 +1,16 @@
+package program
+
+import (
+	"time"
+
+	"holdfast/backend/core/i18n"
+	"holdfast/backend/scheduler"
+)
+
+// folderMigrationJob returns the leader's job that empties the former folders of the configuration. It reads each version only once.
+func (s *activeSite) folderMigrationJob() scheduler.Job {
+	return scheduler.Job{
+		Name: "folder-migration", Label: i18n.T("jobs.folderMigration", "Moving rules and dashboards to their folders"),
+		Interval: 5 * time.Second, Run: scheduler.WithoutEnv(s.config.MigrateFolders),
+	}
+}
