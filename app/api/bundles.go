@@ -37,22 +37,20 @@ type bundleChunkInput struct {
 
 // registerBundles adds the routes that write, upload and import offline bundles, and report their progress.
 func (s *routes) registerBundles(router *web.Router) {
-	web.Handle(router, http.MethodPost, "/bundles", "write-bundle", "Start writing an offline bundle", web.WithBody(s.bundles, writeBundle))
+	web.Handle(router, http.MethodPost, "/bundles", "write-bundle", "Start writing an offline bundle", methodWithBody(
+		s.bundles, operations.Bundles.Write,
+	))
 	web.Handle(
 		router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Get the progress of a bundle export or import",
 		web.WithReadContext(s.bundles, getBundleJob),
 	)
 	web.Handle(
-		router,
-		http.MethodPost,
-		"/bundles/jobs/{id}/cancel",
-		"cancel-bundle-job",
-		"Cancel a bundle job; written parts are discarded, imported data is kept",
-		web.WithReadContext(s.bundles, cancelBundleJob),
+		router, http.MethodPost, "/bundles/jobs/{id}/cancel", "cancel-bundle-job",
+		"Cancel a bundle job; written parts are discarded, imported data is kept", web.WithReadContext(s.bundles, cancelBundleJob),
 	)
 	web.Handle(
 		router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Start the upload of a bundle file",
-		web.WithBody(s.bundles, announceBundleFile),
+		methodWithBody(s.bundles, operations.Bundles.RegisterUpload),
 	)
 	web.Handle(
 		router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Upload the next chunk of a bundle file",
@@ -60,7 +58,7 @@ func (s *routes) registerBundles(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodPost, "/bundles/read", "read-bundle", "Start importing or inspecting bundle files",
-		web.WithBody(s.bundles, readBundle),
+		methodWithBody(s.bundles, operations.Bundles.Read),
 	)
 	web.Handle(
 		router, http.MethodGet, "/bundles/waiting", "waiting-bundles", "List bundles with missing parts",
@@ -76,11 +74,6 @@ func (s *routes) registerBundles(router *web.Router) {
 	)
 }
 
-// writeBundle starts writing an offline bundle in the background, discarding the previous one, and responds with the job to poll.
-func writeBundle(ctx context.Context, bundles operations.Bundles, in *operations.WriteBundleRequest) (operations.BundleJob, error) {
-	return bundles.Write(ctx, *in)
-}
-
 // getBundleJob responds with the progress or result of writing or reading an offline bundle.
 func getBundleJob(_ context.Context, bundles operations.Bundles, in *BundlePath) (operations.BundleJob, error) {
 	return bundles.Job(in.ID)
@@ -94,19 +87,9 @@ func cancelBundleJob(_ context.Context, bundles operations.Bundles, in *BundlePa
 	return bundles.Job(in.ID)
 }
 
-// announceBundleFile reserves space for a bundle file that is about to be uploaded, and responds with the id for its chunks.
-func announceBundleFile(ctx context.Context, bundles operations.Bundles, in *operations.BundleFile) (operations.BundleFile, error) {
-	return bundles.RegisterUpload(ctx, *in)
-}
-
 // uploadBundleChunk stores the next chunk of an announced bundle file. Chunks must arrive in order.
 func uploadBundleChunk(ctx context.Context, bundles operations.Bundles, in *bundleChunkInput) (operations.BundleFile, error) {
 	return operations.BundleFile{ID: in.ID}, bundles.Chunk(ctx, in.ID, in.Number, in.Body.Data)
-}
-
-// readBundle starts importing or only inspecting uploaded bundle files in the background, and responds with the job to poll.
-func readBundle(ctx context.Context, bundles operations.Bundles, in *operations.ReadBundleRequest) (operations.BundleJob, error) {
-	return bundles.Read(ctx, *in)
 }
 
 // listIncompleteBundles responds with the offline bundles of which this device has seen only some parts.

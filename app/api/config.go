@@ -24,7 +24,7 @@ type ConfigDiff struct {
 func (s *routes) registerConfig(router *web.Router) {
 	web.Handle(
 		router, http.MethodGet, "/config", "config-status", "Get the published configuration and the draft",
-		web.WithoutInput(s.draft, configStatus),
+		method(s.draft, configedit.Repository.Status),
 	)
 	web.Handle(
 		router, http.MethodGet, "/config/file", "get-config-file", "Get a file of the draft or of a version",
@@ -39,7 +39,7 @@ func (s *routes) registerConfig(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodGet, "/config/starter", "starter-news", "List the starter pack's additions that the draft lacks",
-		web.WithoutInput(s.draft, listStarterUpdates),
+		method(s.draft, configedit.Repository.StarterUpdates),
 	)
 	web.Handle(
 		router, http.MethodPost, "/config/starter", "take-starter-news",
@@ -70,22 +70,12 @@ func (s *routes) registerConfig(router *web.Router) {
 	)
 }
 
-// configStatus responds with the state of the published configuration and of this device's draft.
-func configStatus(ctx context.Context, draft configedit.Repository) (configedit.ConfigStatus, error) {
-	return draft.Status(ctx)
-}
-
-// listStarterUpdates responds with the files of the built-in starter configuration that the draft lacks or that have additions.
-func listStarterUpdates(ctx context.Context, draft configedit.Repository) (configedit.StarterUpdates, error) {
-	return draft.StarterUpdates(ctx)
-}
-
 // starterUpdatesInput chooses among the starter pack's additions.
 type starterUpdatesInput struct {
 	Files []string `query:"file,explode" doc:"adds only these of the listed files; defaults to all"`
 }
 
-// applyStarterUpdates adds the files that listStarterUpdates lists to the draft. It does not publish them.
+// applyStarterUpdates adds the starter pack's missing files to the draft. It does not publish them.
 func applyStarterUpdates(ctx context.Context, draft configedit.Repository, in *starterUpdatesInput) (configedit.ConfigEditResult, error) {
 	return draft.ApplyStarterUpdates(ctx, in.Files)
 }

@@ -27,12 +27,8 @@ type MayAdmitRequest struct {
 // registerDeviceSettings adds the routes that set a device's sites, name and right to admit spare laptops, and a node's address.
 func (s *routes) registerDeviceSettings(router *web.Router) {
 	web.Handle(
-		router,
-		http.MethodPut,
-		"/sync/devices/{id}/sites",
-		"set-device-sites",
-		"Set the sites that a device syncs; this takes effect without a restart",
-		web.WithReadContext(s.cluster, setDeviceSites),
+		router, http.MethodPut, "/sync/devices/{id}/sites", "set-device-sites",
+		"Set the sites that a device syncs; this takes effect without a restart", web.WithReadContext(s.cluster, setDeviceSites),
 	)
 	web.Handle(
 		router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Rename a device", web.WithReadContext(s.cluster, renameDevice),

@@ -41,6 +41,18 @@ func newSources(s *web.Server) sources {
 	}
 }
 
+// method serves a method of a part that takes no input.
+func method[P, O any](part web.Source[P], run func(P, context.Context) (O, error)) func(context.Context, *web.None) (*web.Body[O], error) {
+	return web.WithoutInput(part, func(ctx context.Context, p P) (O, error) { return run(p, ctx) })
+}
+
+// methodWithBody serves a method of a part that takes the request's body.
+func methodWithBody[P, B, O any](
+	part web.Source[P], run func(P, context.Context, B) (O, error),
+) func(context.Context, *web.Body[B]) (*web.Body[O], error) {
+	return web.WithBody(part, func(ctx context.Context, p P, in *B) (O, error) { return run(p, ctx, *in) })
+}
+
 func newJobs(r *web.Request) *operations.Jobs {
 	return &operations.Jobs{
 		Scheduler: r.Parts.Scheduler, OtherNodes: r.Parts.OtherNodes, Person: r.Actor.Person,

@@ -44,12 +44,8 @@ func (s *routes) registerSync(router *web.Router) {
 		web.WithReadContext(s.reviewer, listPendingEdits),
 	)
 	web.Handle(
-		router,
-		http.MethodPost,
-		"/sync/give-up",
-		"give-up-changes",
-		"Discard edits that are blocked or parked because their record no longer exists",
-		web.WithBody(s.reviewer, conflict.DiscardEdits),
+		router, http.MethodPost, "/sync/give-up", "give-up-changes",
+		"Discard edits that are blocked or parked because their record no longer exists", web.WithBody(s.reviewer, conflict.DiscardEdits),
 	)
 	web.Handle(
 		router, http.MethodPost, "/sync/retry", "retry-change",
@@ -61,7 +57,7 @@ func (s *routes) registerSync(router *web.Router) {
 	)
 	web.Handle(
 		router, http.MethodGet, "/sync/members", "sync-members", "List the nodes of the Raft cluster",
-		web.WithoutInput(s.cluster, listMembers),
+		method(s.cluster, operations.Cluster.Members),
 	)
 	web.Handle(
 		router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Promote a node to a voter",
@@ -81,22 +77,16 @@ func (s *routes) registerSync(router *web.Router) {
 		web.WithoutInput(s.monitor, operations.GetClusterHealth),
 	)
 	web.Handle(
-		router,
-		http.MethodPost,
-		"/sync/backup",
-		"make-backup",
-		"Back up this device to an encrypted file, and verify it with a test restore",
-		web.WithBody(s.cluster, createBackup),
+		router, http.MethodPost, "/sync/backup", "make-backup",
+		"Back up this device to an encrypted file, and verify it with a test restore", web.WithBody(s.cluster, createBackup),
 	)
 	web.Handle(
-		router,
-		http.MethodPost,
-		"/sync/recovery-key",
-		"make-recovery-key",
-		"Create the cluster's recovery key, which invalidates the previous one",
-		web.WithReadContext(s.cluster, createRecoveryKey),
+		router, http.MethodPost, "/sync/recovery-key", "make-recovery-key",
+		"Create the cluster's recovery key, which invalidates the previous one", web.WithReadContext(s.cluster, createRecoveryKey),
 	)
-	web.Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", web.WithBody(s.cluster, createInvite))
+	web.Handle(
+		router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", methodWithBody(s.cluster, operations.Cluster.Invite),
+	)
 	web.Handle(
 		router, http.MethodGet, "/sync/invites", "list-invites", "List the invitations and whether they were used",
 		web.WithoutInput(s.cluster, listInvites),
@@ -159,11 +149,6 @@ func syncResume(ctx context.Context, r *web.Request) (site.SyncStatus, error) {
 	return operations.SyncStatusView(ctx, newMonitor(r))
 }
 
-// listMembers responds with the nodes of the Raft cluster and their health.
-func listMembers(ctx context.Context, cluster operations.Cluster) (site.Members, error) {
-	return cluster.Members(ctx)
-}
-
 type idInput struct {
 	ID string `path:"id"`
 }
@@ -182,11 +167,6 @@ func removeMember(ctx context.Context, cluster operations.Cluster, in *idInput) 
 		return site.Members{}, err
 	}
 	return cluster.Members(ctx)
-}
-
-// createInvite creates an invite for one device and responds with its text and QR code, which are shown only this once.
-func createInvite(ctx context.Context, cluster operations.Cluster, in *operations.InviteRequest) (operations.Invite, error) {
-	return cluster.Invite(ctx, *in)
 }
 
 // withdrawInvite cancels an unused invite that this device created.

@@ -343,20 +343,6 @@ func (se *Services) Edit(ctx context.Context, id record.ID, action string, mutat
 	return se.RecordView(state), nil
 }
 
-// EditAtomically edits several records at once. If a dry run rejects any edit, it saves nothing and returns the first reason.
-func (se *Services) EditAtomically(ctx context.Context, intents []desk.Intent) error {
-	for _, dry := range []bool{true, false} {
-		result, err := se.Desk.BulkEdit(ctx, se.Actor, intents, dry)
-		if err != nil {
-			return err
-		}
-		if len(result.Refused) > 0 {
-			return result.Refused[0].Why
-		}
-	}
-	return nil
-}
-
 func unknownFieldError(op string, kind *record.Kind, name string) error {
 	return fault.New(fault.Invalid, op, i18n.T(
 		"api.unknownField", "The record type “{{.kind}}” has no field “{{.field}}”.", "kind", i18n.Term(kind.Label), "field", name,

@@ -40,7 +40,7 @@ type Config struct {
 	OnChange func()           // is called when the status has changed, and must not block
 }
 
-// Service implements site.ScheduledBackups. It is safe for concurrent use.
+// Service implements operations.ScheduledBackups. It is safe for concurrent use.
 type Service struct {
 	config Config
 

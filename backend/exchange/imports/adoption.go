@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// FormatValue returns a value of an asset as text, in the format of site.ImportDifference.
+// FormatValue returns a value of an asset as text, in the format of ImportDifference.
 func (i *InventoryImporter) FormatValue(field record.Definition, value record.Value) string {
 	return i.imports.formatValue(&exchange.Summary{}, asset.Asset, field, value)
 }

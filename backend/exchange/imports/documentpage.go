@@ -22,7 +22,7 @@ import (
 	"holdfast/backend/site"
 )
 
-// The values of site.ImportPage.Outcome.
+// The values of ImportPage.Outcome.
 const (
 	outcomeCreate = "create"
 	outcomeUpdate = "update"

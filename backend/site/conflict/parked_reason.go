@@ -36,7 +36,7 @@ func reasonView(v *Reviewer, p store.ParkedEdit) ReasonView {
 		}
 	}
 	if reason.Message().ID() == record.ExistsMessage.ID() {
-		sentence := record.ExistsMessage // An earlier release's leader has stored advice that suits only the importer.
+		sentence := record.ExistsMessage // The stored reason may hold advice that suits only the importer.
 		if p.Edit.Action == desk.ActionImport && p.Edit.Author == v.Actor.Person {
 			sentence = i18n.Join(" ", sentence, i18n.T("api.importAgain", "You can also import your file again."))
 		}

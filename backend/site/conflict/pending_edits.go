@@ -86,8 +86,8 @@ func missingRecords(v *Reviewer, edit *record.Edit) ([]record.ID, error) {
 	}), err
 }
 
-// Discard gives up blocked edits, and dismisses the whole actions of parked ones.
-func (s settler) Discard(ctx context.Context, op string, ids []record.EditID) error {
+// discard gives up blocked edits, and dismisses the whole actions of parked ones.
+func (s settler) discard(ctx context.Context, op string, ids []record.EditID) error {
 	edits := make([]*record.Edit, 0, len(ids))
 	for _, id := range ids {
 		if _, isParked := s.Open[id]; isParked {
@@ -143,7 +143,7 @@ func DiscardEdits(ctx context.Context, r *Reviewer, in *DiscardEditsInputBody) (
 	if err != nil {
 		return PendingEdits{}, err
 	}
-	if err := withSettler(ctx, r, func(s settler) error { return s.Discard(ctx, op, ids) }); err != nil {
+	if err := withSettler(ctx, r, func(s settler) error { return s.discard(ctx, op, ids) }); err != nil {
 		return PendingEdits{}, err
 	}
 	return BuildPendingEdits(r, pendingEditsShown)
@@ -180,7 +180,7 @@ func RetryEdit(ctx context.Context, r *Reviewer, in *RetryInputBody) (site.Ref, 
 	}
 	err = withSettler(ctx, r, func(s settler) error {
 		if action, isOpen := s.Open[edit.ID]; isOpen {
-			return s.Apply(ctx, action, nil, nil)
+			return s.apply(ctx, action, nil, nil)
 		}
 		return nil
 	})

@@ -47,8 +47,8 @@ func errNoOwnVersion() error {
 	return fault.New(fault.Conflict, parked.OpSettle, i18n.T("api.noOwnVersion", "None of the versions is yours. Choose one of them."))
 }
 
-// Settle carries out one request, and reports whether its conflict was open.
-func (s settler) Settle(ctx context.Context, item *SettlementRequest, isAlone bool) (bool, error) {
+// settle carries out one request, and reports whether its conflict was open.
+func (s settler) settle(ctx context.Context, item *SettlementRequest, isAlone bool) (bool, error) {
 	if (item.Edit == "") == (item.Field == "") ||
 		len(item.Values)+len(item.Replies) > 0 && (item.Edit == "" || item.Choice != choiceApply) {
 		return false, fault.New(fault.Invalid, parked.OpSettle, i18n.T(
@@ -70,7 +70,7 @@ func (s settler) Settle(ctx context.Context, item *SettlementRequest, isAlone bo
 			"api.applyUntrustedAlone", "This edit comes from a compromised device. Review it and apply it on its own.",
 		))
 	case item.Choice == choiceApply || action.Parts[0].Edit.Author == s.Actor.Person:
-		return true, s.Apply(ctx, action, item.Values, item.Replies)
+		return true, s.apply(ctx, action, item.Values, item.Replies)
 	}
 	if met, err := decisionMetBy(s.Reviewer, action); met == nil || met.Author != s.Actor.Person {
 		return true, cmp.Or(err, errNoOwnVersion())
@@ -78,7 +78,7 @@ func (s settler) Settle(ctx context.Context, item *SettlementRequest, isAlone bo
 	return true, s.Dismiss(ctx, action)
 }
 
-func (s settler) Apply(ctx context.Context, action parked.Action, values map[string]any, replies map[string]string) error {
+func (s settler) apply(ctx context.Context, action parked.Action, values map[string]any, replies map[string]string) error {
 	state, kind, err := subjectOf(s.Reviewer, action)
 	if err == nil {
 		action, err = action.WithReplies(state, replies)
@@ -200,7 +200,7 @@ func Settle(ctx context.Context, r *Reviewer, in *SettleConflictsInputBody) (Set
 	err := withSettler(ctx, r, func(s settler) error {
 		for _, item := range in.Items {
 			result := SettlementResult{Result: "settled"}
-			if wasOpen, err := s.Settle(ctx, &item, len(in.Items) == 1); err != nil {
+			if wasOpen, err := s.settle(ctx, &item, len(in.Items) == 1); err != nil {
 				result = SettlementResult{"refused", &ReasonView{Code: string(fault.CodeOf(err)), Sentence: fault.MessageOf(err)}}
 			} else if !wasOpen {
 				result.Result = "not_open"

@@ -98,16 +98,10 @@ func newerVersionChecks(v *Monitor) []site.Check {
 	if n == 0 {
 		return nil
 	}
-	return []site.Check{
-		{
-			Name:  checkNewer,
-			Count: n,
-			Sentence: i18n.T(
-				"api.checkNewerEdits",
-				"Some edits were made by a newer version of Holdfast and cannot be applied yet. They are kept; update Holdfast on the nodes and on this device.",
-			),
-		},
-	}
+	return []site.Check{{Name: checkNewer, Count: n, Sentence: i18n.T(
+		"api.checkNewerEdits",
+		"Some edits were made by a newer version of Holdfast and cannot be applied yet. They are kept; update Holdfast on the nodes and on this device.",
+	)}}
 }
 
 // newerVersionScanLimit is the number of tentative edits examined per space, oldest first.
@@ -178,18 +172,11 @@ func memberChecks(m *site.Members, ownID string) []site.Check {
 		member := &m.Members[i]
 		// Only the leader is in contact with every node.
 		if !member.Healthy && m.Members[leader].ID == ownID {
-			checks = append(
-				checks,
-				site.Check{
-					Name:  checkNode,
-					About: member.Name,
-					Sentence: i18n.T(
-						"api.checkNodeDown",
-						"The node {{.name}} is not responding. Check that it is running; if it is permanently lost, remove it.", "name",
-						member.Name,
-					),
-				},
-			)
+			checks = append(checks, site.Check{Name: checkNode, About: member.Name, Sentence: i18n.T(
+				"api.checkNodeDown",
+				"The node {{.name}} is not responding. Check that it is running; if it is permanently lost, remove it.", "name",
+				member.Name,
+			)})
 		}
 	}
 	if !m.Warning.IsZero() && len(m.Members) > 1 {

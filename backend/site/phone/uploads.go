@@ -52,8 +52,8 @@ func UploadsOf(v *site.Services) Uploads { return Uploads{v.Files, v.Actor.Perso
 // key returns the key of an action's upload. It depends on the person, so that nobody can write to a colleague's upload.
 func (u Uploads) key(action record.ID) record.ID { return uuid.NewSHA1(u.Person, action[:]) }
 
-// CheckFileSize refuses a file that is too large for the phone app.
-func CheckFileSize(size int64) error {
+// checkFileSize refuses a file that is too large for the phone app.
+func checkFileSize(size int64) error {
 	if size <= FileBytesMax {
 		return nil
 	}
@@ -72,7 +72,7 @@ func Attach(ctx context.Context, v *site.Services, action Action, file PhoneFile
 	f.Signer, f.Signed = strings.TrimSpace(signer), signed
 	want, err := site.ParseContentHash(op, file.SHA256)
 	if err == nil {
-		err = CheckFileSize(f.Size)
+		err = checkFileSize(f.Size)
 	}
 	if err == nil {
 		_, _, err = loadPhoneRecord(v, action)
@@ -112,7 +112,7 @@ func UploadChunk(ctx context.Context, u Uploads, recordID string, chunk *PhoneUp
 	}
 	id := u.key(action)
 	received := u.Files.UploadedBytes(id)
-	if err := CheckFileSize(chunk.Size); err != nil || len(chunk.Data) == 0 || chunk.Offset != received {
+	if err := checkFileSize(chunk.Size); err != nil || len(chunk.Data) == 0 || chunk.Offset != received {
 		return PhoneUpload{received}, err
 	}
 	if received+int64(len(chunk.Data)) > chunk.Size {
@@ -153,7 +153,7 @@ func (u Uploads) ReceivePhotos(ctx context.Context, photos []PhonePhoto) (entrie
 	for i, photo := range photos {
 		id, err := site.ParseID(photo.ID)
 		if err == nil {
-			err = CheckFileSize(photo.Size)
+			err = checkFileSize(photo.Size)
 		}
 		if err != nil {
 			return nil, err

@@ -47,8 +47,8 @@ func (v *Printer) Attachments(p *pdf.Document, records []*record.State, localize
 	return f
 }
 
-// PrintPictures prints those of the wanted files that are pictures and have not been printed yet.
-func (f *Attachments) PrintPictures(wanted []site.EntryFile) {
+// printPictures prints those of the wanted files that are pictures and have not been printed yet.
+func (f *Attachments) printPictures(wanted []site.EntryFile) {
 	var pictures []pdf.Picture
 	for _, file := range f.Files {
 		isWanted := slices.ContainsFunc(wanted, func(other site.EntryFile) bool { return other.Item == file.ID.String() })
@@ -101,14 +101,14 @@ func (f *Attachments) printMarkdown(text string, breaks bool) {
 	})
 }
 
-// PrintRemaining lists the files that have not been printed yet under a heading, if there are any. With showsPictures, those that are
+// printRemaining lists the files that have not been printed yet under a heading, if there are any. With showsPictures, those that are
 // pictures are shown instead of being named.
-func (f *Attachments) PrintRemaining(showsPictures bool) {
+func (f *Attachments) printRemaining(showsPictures bool) {
 	if len(f.printed) < len(f.Files) {
 		f.document.Heading(f.localizer.Text(i18n.T("api.attachments", "Attachments")))
 	}
 	if showsPictures {
-		f.PrintPictures(site.EntryFiles(f.Files))
+		f.printPictures(site.EntryFiles(f.Files))
 	}
 	for _, file := range f.Files {
 		if !f.printed[file.ID] {

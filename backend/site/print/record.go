@@ -105,7 +105,7 @@ func printConversation(
 		}
 		p.Byline(who, localizer.DateTime(entry.At))
 		files.PrintText(entry.Text)
-		files.PrintPictures(entry.Files)
+		files.printPictures(entry.Files)
 	}
 }
 
@@ -154,11 +154,11 @@ func (v *Printer) Record(
 		}
 		files.PrintText(text.Value)
 		if text.Name == localizer.Term(description.Label) {
-			files.PrintPictures(site.DescriptionFiles(state))
+			files.printPictures(site.DescriptionFiles(state))
 		}
-		files.PrintPictures(site.EntryFiles(attachment.Embedded(state.ID, files.Files, text.Value)))
+		files.printPictures(site.EntryFiles(attachment.Embedded(state.ID, files.Files, text.Value)))
 	}
-	files.PrintPictures(site.DescriptionFiles(state)) // in case the description has no text
+	files.printPictures(site.DescriptionFiles(state)) // in case the description has no text
 	if presenter.PDFSection != nil {
 		if err := presenter.PDFSection(ctx, v.NewReadContext(), p, state, localizer); err != nil {
 			return "", nil, err
@@ -168,6 +168,6 @@ func (v *Printer) Record(
 		return "", nil, err
 	}
 	printConversation(v, p, printed[0], printed[1:], localizer, withNotes, files)
-	files.PrintRemaining(withNotes) // a picture that belongs to no entry has never been shown to the requester
+	files.printRemaining(withNotes) // a picture that belongs to no entry has never been shown to the requester
 	return v.NumberOf(state) + " " + view.Title, p, nil
 }

@@ -71,6 +71,7 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"backend/itsm/ticket/service/merge.go", "holdfast/backend/web"},
 	{"backend/itsm/ticket/httpapi/tickets.go", "holdfast/sync/node"},
 	{"backend/site/lists.go", "net/http"},
+	{"backend/site/operations/monitor.go", "holdfast/backend/site/conflict"},
 	{"backend/desk/desk.go", "holdfast/backend/site"},
 	{"backend/exchange/table.go", "holdfast/backend/site"},
 	{"app/gateway/portal/orders.go", "holdfast/backend/itsm/catalog/httpapi"},

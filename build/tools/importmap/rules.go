@@ -116,6 +116,11 @@ var layerRules = []rule{
 		reason: "the desktop, the phone, the portal, mail and jobs share a site's services, so those know no HTTP",
 	},
 	{
+		importers: []string{"./backend/site/configedit", "./backend/site/operations", "./backend/site/print"},
+		forbidden: []string{"./backend/site/*"},
+		reason:    "these parts of a site do not know each other; the API passes on what one needs of another",
+	},
+	{
 		importers: genericPackages, forbidden: []string{"./backend/site/...", "./backend/web", "./backend/scheduler"},
 		reason: "a site's services are built on the desk, not the other way round",
 	},

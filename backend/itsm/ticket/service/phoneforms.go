@@ -63,7 +63,7 @@ func BuildPhoneTicketForm(ctx context.Context, v *site.Services, kind *record.Ki
 	return BuildPhoneNewForm(v, kind, fields), nil
 }
 
-// ParsePhoneTicket converts the input of a phone's form to a new ticket; see site.ParsePhoneCreation. An assignee who cannot take it is
+// ParsePhoneTicket converts the input of a phone's form to a new ticket; see phone.ParseCreation. An assignee who cannot take it is
 // left out, because the phone could not know that, and the ticket then shows among the unassigned ones.
 func ParsePhoneTicket(
 	v *site.Services, action phone.Action, kind string, in *phone.PhoneCreationInput,
