@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/site"
 	"holdfast/backend/site/operations"
 	"holdfast/sync/enrol"
+	"holdfast/sync/release"
 )
 
 // devicesCommand builds "holdfast devices", which lists the cluster's devices. If a flag says so, it first renames, reassigns, revokes or
@@ -211,6 +212,9 @@ func printDevices(w printer, devices *api.Devices, zone *time.Location) {
 	for i := range devices.Devices {
 		if note := admissionNote(&devices.Devices[i], w.locale, zone); !note.IsZero() {
 			w.println(note)
+		}
+		if devices.Devices[i].Outdated {
+			w.println(release.UpgradeMessage(devices.Devices[i].Name))
 		}
 	}
 }

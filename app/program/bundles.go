@@ -21,7 +21,7 @@ func (s *activeSite) startBundles(context.Context) error {
 			MayRead: s.replica.MayRead, CommitsFromRaft: s.cluster.Node() != nil, Generation: s.cluster.Generation(),
 			Generations: s.replica.Generations, Snapshots: session.SnapshotsOf(s.store), Blobs: s.store.Blobs(),
 			Claims: s.cluster.Syncer().Claims(), Wall: c.Wall, Random: c.Random, Log: c.Log,
-			IsObsoleteOn: s.isPackageObsoleteOn,
+			IsObsoleteOn: s.isPackageObsoleteOn, HasOutdatedNode: s.cluster.HasOutdatedNode,
 		},
 		BeforeExport: func(ctx context.Context) {
 			s.reportVersion(ctx)

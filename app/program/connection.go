@@ -132,6 +132,7 @@ func testGateways(
 func (p *Program) redeem(ctx context.Context, applicant enrol.Applicant, invite enrol.Invite) (*enrol.JoinResult, error) {
 	client := p.newTunnelClient()
 	applicant.Dial, invite.Addresses = client.Dial, client.Order(ctx, invite.Addresses)
+	applicant.CheckIssuer = transport.CheckIssuerRelease
 	joined, err := applicant.Join(ctx, invite)
 	if failed, found := tunnel.FailedStep(err); found && ctx.Err() == nil {
 		return nil, fault.Wrap(err, fault.Unavailable, "program.Join", i18n.T(

@@ -69,6 +69,8 @@ type Config struct {
 	Readers func(space record.Space) []ed25519.PublicKey
 	// IsObsoleteOn reports whether a device has no use for a file of the organisation's space. It may be nil.
 	IsObsoleteOn func(device record.DeviceID, file record.Hash) bool
+	// HasOutdatedNode reports whether the cluster's leader may run a release that would misjudge this one's edits. It may be nil.
+	HasOutdatedNode func() bool
 	// MayRead reports whether a device may read a space.
 	MayRead         func(device record.DeviceID, space record.Space) bool
 	CommitsFromRaft bool // as in session.Config

@@ -47,6 +47,22 @@ func TestImportingTwiceIsHarmless(t *testing.T) {
 	}
 }
 
+// Releases up to 0.4 accept only the first protocol.
+func TestOnlyUpgradedDevicesReadABundleWhileANodeIsOutdated(t *testing.T) {
+	for knowsOutdatedNode, want := range map[bool]uint64{false: 1, true: 2} {
+		w := newWorld(t)
+		a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")
+		a.knowsOutdatedNode = knowsOutdatedNode
+		a.write(org, "one")
+		files, _ := a.export(bundle.ExportRequest{})
+		if got := bundle.FirstHello(t, b.config(), files[0]).Protocol.From; got != want {
+			t.Errorf("knowing an outdated node: %v; the bundle needs protocol %d, want %d", knowsOutdatedNode, got, want)
+		}
+		b.read(files...)
+		assertSameSpace(t, org, a, b)
+	}
+}
+
 func TestExportStartsAfterReadersFrontier(t *testing.T) {
 	w := newWorld(t)
 	a, n := w.add("Ana", enrol.Desktop, "LYO"), w.add("node", enrol.Node, "LYO")

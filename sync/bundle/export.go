@@ -200,6 +200,9 @@ func (e *exporter) writeSpace(ctx context.Context, space record.Space) error {
 	s := session.New(cfg, e.cfg.Store)
 	defer s.End()
 	e.hello = s.Start()[0].(*session.Hello)
+	if e.cfg.HasOutdatedNode != nil && e.cfg.HasOutdatedNode() {
+		e.hello.Protocol.From = session.ProtocolTo // Only upgraded devices can import it, and they pass nothing on to that node.
+	}
 	e.result.space(space).Generation = e.cfg.Store.Frontier(space).Generation
 	if err := e.beginSection(); err != nil {
 		return err

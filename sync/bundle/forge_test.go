@@ -2,6 +2,8 @@ package bundle
 
 import (
 	"bytes"
+	"context"
+	"os"
 	"testing"
 
 	"holdfast/backend/engine/record"
@@ -107,4 +109,24 @@ func Resign(t testing.TB, cfg Config, part []byte) []byte {
 		t.Fatal(err)
 	}
 	return append(out.Bytes(), end...)
+}
+
+// FirstHello returns the Hello with which the first readable section of a part begins.
+func FirstHello(t testing.TB, cfg Config, file string) (hello *session.Hello) {
+	t.Helper()
+	raw, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	v := &sectionVisitor{cfg: &cfg, visit: func(_ context.Context, o *openSection, _ Author) error {
+		m, err := o.next()
+		if hello == nil {
+			hello, _ = m.(*session.Hello)
+		}
+		return err
+	}}
+	if err := v.visitPart(t.Context(), bytes.NewReader(raw), cfg.Wall()); err != nil || hello == nil {
+		t.Fatalf("the part has no Hello: %v", err)
+	}
+	return hello
 }

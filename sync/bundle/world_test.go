@@ -41,6 +41,8 @@ type device struct {
 	book        *generation.History
 	generation  uint64 // of the Raft cluster that it is a member of
 	now         time.Time
+
+	knowsOutdatedNode bool
 }
 
 func newWorld(t testing.TB) *world {
@@ -125,7 +127,7 @@ func (d *device) mayRead(id record.DeviceID, space record.Space) bool {
 func (d *device) config() bundle.Config {
 	return bundle.Config{
 		Credentials: d.credentials, Store: d.store, Devices: d, MayRead: d.mayRead, CommitsFromRaft: d.raft, Generation: d.generation,
-		Generations: d.book,
+		Generations: d.book, HasOutdatedNode: func() bool { return d.knowsOutdatedNode },
 		Readers: func(space record.Space) []ed25519.PublicKey {
 			var keys []ed25519.PublicKey
 			for id, known := range d.known {

@@ -1,6 +1,7 @@
 package enrol_test
 
 import (
+	"bytes"
 	"crypto/tls"
 	"encoding/binary"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 )
 
@@ -31,6 +33,25 @@ func dialIssuer(t *testing.T, o *testCluster) net.Conn {
 		t.Fatal(err)
 	}
 	return conn
+}
+
+func TestAReleaseBeforeProvisionalCertificatesIsAskedToUpgrade(t *testing.T) {
+	o := startTestCluster(t, nil)
+	body, err := record.Encode(map[int]any{1: o.wall().UnixMilli(), 5: "Old laptop"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	request, err := record.Encode(map[int]any{1: body})
+	if err != nil {
+		t.Fatal(err)
+	}
+	conn := dialIssuer(t, o)
+	if _, err := conn.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(request))), request...)); err != nil {
+		t.Fatal(err)
+	}
+	if response, _ := io.ReadAll(conn); !bytes.Contains(response, []byte("Update Holdfast on this device")) {
+		t.Errorf("the response is %q", response)
+	}
 }
 
 // waitClosed waits until the issuer has closed a connection.

@@ -214,13 +214,17 @@ func (i *Issuer) handleRequest(ctx context.Context, signed signedRequest, bindin
 	if err := r.validate(); err != nil {
 		return nil, err
 	}
-	if i.Authority == nil {
-		if err := checkOfflineRequest(&r); err != nil {
-			return nil, err
-		}
-	}
-	if r.isRenewal() {
+	switch {
+	case r.isRenewal() && i.Authority == nil: // With this code, the device tries its next address.
+		return nil, fault.New(
+			fault.Unavailable, "enrol.Issuer.offline", i18n.T("enrol.renewalNeedsNode", "Only a sync node can renew a certificate."),
+		)
+	case r.isRenewal():
 		return i.renew(ctx, &r, signed, binding)
+	case !r.AcceptsProvisional: // With this code, every release shows the sentence and tries no other address.
+		return nil, fault.New(fault.NewerFormat, "enrol.Issuer.join", i18n.T(
+			"enrol.outdated", "This version of Holdfast is too old to join. Update Holdfast on this device, then use the same invitation.",
+		))
 	}
 	return i.join(ctx, &r, signed, binding)
 }

@@ -33,6 +33,8 @@ type Applicant struct {
 	Random            io.Reader // safe for concurrent use
 	// Dial opens the connection below TLS. Nil means TCP.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
+	// CheckIssuer returns the reason not to send the request to the named device, which has answered at address. It may be nil.
+	CheckIssuer func(ctx context.Context, address, name string) error
 }
 
 // JoinResult is the result of an enrolment. Authority is nil for a desktop.
@@ -190,9 +192,18 @@ func (a Applicant) requestAt(
 	}
 	defer raw.Close()
 	defer setDeadline(ctx, raw, enrolmentTimeout)()
-	conn := tls.Client(raw, clientConfig(check))
+	var issuer Identity
+	conn := tls.Client(raw, clientConfig(func(trust *Trust, identity Identity) error {
+		issuer = identity
+		return check(trust, identity)
+	}))
 	if err := conn.HandshakeContext(ctx); err != nil {
 		return nil, unreachableError(err, address)
+	}
+	if a.CheckIssuer != nil {
+		if err := a.CheckIssuer(ctx, address, issuer.Name); err != nil {
+			return nil, err
+		}
 	}
 	return a.exchangeMessages(conn, address, sign)
 }

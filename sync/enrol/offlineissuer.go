@@ -45,22 +45,6 @@ func (i *Issuer) InviteOffline(ctx context.Context, req InviteRequest, signedGra
 	}, signedGrant)
 }
 
-// checkOfflineRequest refuses the enrolment requests that a laptop cannot serve: a certificate renewal (fault.Unavailable, so that the
-// device tries its next address), and a join from a release that cannot use a provisional certificate (fault.NewerFormat).
-func checkOfflineRequest(r *request) error {
-	const op = "enrol.Issuer.offline"
-	switch {
-	case r.isRenewal():
-		return fault.New(fault.Unavailable, op, i18n.T("enrol.renewalNeedsNode", "Only a sync node can renew a certificate."))
-	case !r.AcceptsProvisional:
-		return fault.New(fault.NewerFormat, op, i18n.T(
-			"enrol.provisionalUnsupported",
-			"This version of Holdfast cannot join without a node. Update Holdfast on this device, then use the same invitation.",
-		))
-	}
-	return nil
-}
-
 // certifyProvisionally answers a spare laptop's request to join: it signs a provisional certificate under the grant stored with the invite,
 // has OnAdmit record the device, and returns the certificate with the cluster's details and peers.
 func (i *Issuer) certifyProvisionally(ctx context.Context, identity Identity, r *request, issued IssuedInvite) (*response, error) {

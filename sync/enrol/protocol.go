@@ -55,7 +55,7 @@ type request struct {
 	Certificate []byte    `cbor:"10,keyasint"` // renew: the one to be replaced, DER
 	// join: the user can be asked whether they are a known person with a similar name
 	CheckSimilarNames bool `cbor:"11,keyasint,omitempty"`
-	// join: the device can use a provisional certificate, unlike those of earlier releases
+	// join: set by all but 0.1 and 0.2. The requests of 0.3 and 0.4 are alike, so 0.3 is refused only at its first session.
 	AcceptsProvisional bool `cbor:"12,keyasint,omitempty"`
 }
 
@@ -72,7 +72,7 @@ type response struct {
 	Peers           []Peer     `cbor:"7,keyasint"`
 	SealedAuthority []byte     `cbor:"8,keyasint"` // nodes only
 	Recovery        []byte     `cbor:"9,keyasint,omitempty"`
-	// Message is Sentence as encoded by i18n.Text.Encode. Earlier releases neither send nor read it.
+	// Message is Sentence as encoded by i18n.Text.Encode.
 	Message string `cbor:"10,keyasint,omitempty"`
 }
 

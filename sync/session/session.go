@@ -31,7 +31,7 @@ const (
 // The range of protocol versions that this program supports.
 const (
 	ProtocolFrom = 1
-	ProtocolTo   = 1
+	ProtocolTo   = 2 // It differs from 1 only in that 0.4 and earlier refuse it.
 )
 
 // Config configures a session. It does not change during the session.

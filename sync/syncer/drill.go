@@ -17,7 +17,7 @@ const (
 	drillSilenceMax = 15 * time.Second
 )
 
-// RecallUnsupported is the reason for a recall by a node whose release knows no drills.
+// RecallUnsupported is the reason for a recall by a device without Config.Recall.
 const RecallUnsupported = "unsupported"
 
 // Drill is a simulated outage, in which a desktop syncs only with the others that are in it. The zero value is none.
@@ -109,12 +109,8 @@ func (s *Syncer) endAvoidedSessions() {
 	}
 }
 
-// isAvoided reports whether the drill rules out a session. A desktop of an earlier release cannot say whether it has an emergency. It dials
-// only while it has no node, and is then let in. The caller holds mu.
+// isAvoided reports whether the drill rules out a session. The caller holds mu.
 func (s *Syncer) isAvoided(t *peerSession) bool {
-	if t.drill == nil {
-		return s.drill.avoids(t.peer.Role) && (t.outgoing || t.peer.Role == enrol.Node)
-	}
 	return s.drill.avoids(t.peer.Role) && t.drill.ID != s.drill.ID
 }
 
@@ -129,12 +125,8 @@ func (s *Syncer) buildDrillCard(to enrol.Identity) *drillCard {
 }
 
 // settleDrill asks or answers, after the cards, whether a device must return from its drill. It returns errKeptApart if it need not.
-// theirs is nil for a peer of an earlier release.
 func (s *Syncer) settleDrill(framed *frameConn, to enrol.Identity, mine, theirs *drillCard) error {
-	if theirs == nil && mine.Asks && to.Role == enrol.Node {
-		s.recordDrillAnswer(mine.ID, to.Device, drillAnswer{Recall: RecallUnsupported})
-	}
-	if theirs == nil || mine.ID == theirs.ID {
+	if mine.ID == theirs.ID {
 		return nil
 	}
 	var given, received drillAnswer

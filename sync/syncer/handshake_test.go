@@ -7,19 +7,15 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
-	"holdfast/sync/enrol"
 	"holdfast/sync/enrol/enroltest"
 	"holdfast/sync/node/nodetest"
-	"holdfast/sync/session"
 	"holdfast/sync/session/memory"
-	"holdfast/sync/syncer"
 	"holdfast/sync/transport"
 )
 
@@ -204,57 +200,6 @@ func BenchmarkIdleHandshake(b *testing.B) {
 		b.ReportMetric(float64(all-secured), "bytes")
 		b.ReportMetric(float64(all), "bytes-with-tls")
 	}
-}
-
-// A peer without digests always gets the complete card at once, as in older releases, and its own list is accepted.
-func TestAPeerThatKnowsNoDigests(t *testing.T) {
-	type oldOther struct {
-		Device    record.DeviceID `cbor:"1,keyasint"`
-		Role      enrol.Role      `cbor:"2,keyasint"`
-		Name      string          `cbor:"3,keyasint"`
-		Site      string          `cbor:"4,keyasint"`
-		Addresses []string        `cbor:"5,keyasint"`
-	}
-	type oldCard struct {
-		Addresses []string       `cbor:"1,keyasint,omitempty"`
-		Others    []oldOther     `cbor:"2,keyasint,omitempty"`
-		Spaces    []record.Space `cbor:"3,keyasint,omitempty"`
-	}
-	cluster := enroltest.New(t)
-	b := newTestDevice(t, cluster.Desktop(t, "b", "LYO")).up()
-	b.syncer.AddAdvertisedDesktops("LYO", manyDevices(3))
-	old := cluster.Desktop(t, "old", "LYO")
-	told := record.DeviceID{0xcc}
-	codec, err := transport.NewCodec(1)
-	must(t, err)
-	for range 3 {
-		conn, err := (&transport.Dialer{Credentials: old, Wall: time.Now}).Dial(
-			t.Context(), b.port, transport.Session, b.credentials.Device().ID(),
-		)
-		must(t, err)
-		raw, err := record.Encode(oldCard{Others: []oldOther{{told, enrol.Desktop, "c", "LYO", []string{"10.9.9.9:4711"}}}})
-		must(t, err)
-		must(t, transport.NewFrameWriter(conn, codec).WriteFrame(raw))
-		reader := transport.NewFrameReader(conn, codec)
-		frame, err := reader.ReadFrame()
-		must(t, err)
-		var got oldCard
-		must(t, record.Decode(frame, &got))
-		if len(got.Others) < 3 {
-			t.Errorf("it was told of %d devices", len(got.Others))
-		}
-		frame, err = reader.ReadFrame()
-		must(t, err)
-		if m, err := session.Decode(frame); err != nil || m.Kind() != session.KindHello {
-			t.Errorf("after the card came %v, %v", m, err)
-		}
-		_ = conn.Close() // b may have closed it first
-	}
-	b.until("it has heard of c", func() bool {
-		return slices.ContainsFunc(b.syncer.Status().Peers, func(p syncer.PeerStatus) bool {
-			return p.Device == told && p.Address == "10.9.9.9:4711"
-		})
-	})
 }
 
 // The node and more desktops than are dialled at a time are all down. The one remaining desktop is still found.

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
+	"holdfast/sync/release"
 	"holdfast/sync/session"
 	"holdfast/sync/transport"
 	"holdfast/sync/tunnel"
@@ -53,7 +54,7 @@ func (s *Syncer) runLink(ctx context.Context, l *link) {
 			wait = min(wait, s.routesTo(l.device).pauseMax)
 		}
 		s.recordFailure(l.device, err, wait)
-		if misses++; connected {
+		if misses++; connected && !fault.Is(err, release.Outdated) {
 			misses = 0
 		} else if misses%attemptsPerRound == 0 {
 			s.deprioritise(l.device)

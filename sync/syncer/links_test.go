@@ -123,7 +123,7 @@ func TestDeviceRevokedDuringCardExchange(t *testing.T) {
 	_, err = said.ReadFrame()
 	must(t, err)
 	revoked.Store(true)
-	card, err := record.Encode(struct{}{})
+	card, err := record.Encode(map[int]any{15: struct{}{}}) // Without key 15, it would be refused as outdated.
 	must(t, err)
 	must(t, transport.NewFrameWriter(conn, codec).WriteFrame(card))
 	if frame, err := said.ReadFrame(); err == nil {

@@ -146,8 +146,8 @@ func (s *Syncer) updateOutage(waiting int, now time.Time) Outage {
 	}, now)
 }
 
-// nodeContact reports whether a desktop has a live session with a node, and whether this device or such a node knows a leader. A node of
-// an earlier release does not say so, and is assumed to know one. The caller holds mu.
+// nodeContact reports whether a desktop has a live session with a node, and whether this device or such a node knows a leader. The caller
+// holds mu.
 func (s *Syncer) nodeContact() (hasNode, hasLeader bool) {
 	if s.cfg.Raft != nil {
 		return false, s.isConnected()

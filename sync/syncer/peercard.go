@@ -19,27 +19,26 @@ import (
 // a site find each other when no node is there to introduce them. It grants no trust. Spaces lists the unrestricted spaces that a
 // node holds, because two nodes sync every space that either holds.
 //
-// The list of other devices is long and rarely changes. A peer that supports digests therefore gets only its digest, and the list
+// The list of other devices is long and rarely changes. A peer that has been met before therefore gets only its digest, and the list
 // follows in a second card if that differs from the digest that the peer says it last received.
 type peerCard struct {
 	Addresses []string         `cbor:"1,keyasint,omitempty"`
 	Others    []advertisedPeer `cbor:"2,keyasint,omitempty"`
 	Spaces    []record.Space   `cbor:"3,keyasint,omitempty"`
-	// Digest is the digest of Others for this receiver. KnownDigest is that of the list that the sender last got from the receiver. A
-	// release without digests sends neither and always includes Others.
+	// Digest is the digest of Others for this receiver. KnownDigest is that of the list that the sender last got from the receiver.
 	Digest      []byte `cbor:"4,keyasint,omitempty"`
 	KnownDigest []byte `cbor:"5,keyasint,omitempty"`
 	// Complete is true if Others is included, so that no second card follows.
 	Complete bool `cbor:"6,keyasint,omitempty"`
-	// Version is the sender's program version. The first release sends none.
+	// Version is the sender's program version. See release.OfPeer for a card without one.
 	Version string `cbor:"7,keyasint,omitempty"`
 	// Inactive is true if the receiver's user is inactive, so the sender accepts edits and sends nothing.
 	Inactive bool `cbor:"8,keyasint,omitempty"`
-	// Restricted is the sender's offer of restricted spaces; see package restricted. Earlier releases neither send nor read it.
+	// Restricted is the sender's offer of restricted spaces; see package restricted.
 	Restricted []record.Space `cbor:"9,keyasint,omitempty"`
-	// Gateway is the URL at which the sender, a node, accepts tunnels. Earlier releases neither send nor read it.
+	// Gateway is the URL at which the sender, a node, accepts tunnels.
 	Gateway string `cbor:"10,keyasint,omitempty"`
-	// Drill is sent by every release that knows drills.
+	// Drill is missing only from the cards of outdated releases.
 	Drill *drillCard `cbor:"15,keyasint,omitempty"`
 }
 
@@ -141,11 +140,11 @@ func (p *peer) advertised() advertisedPeer {
 }
 
 // abbreviateCard shortens the peer card for a device by omitting the list of other known devices, leaving only that list's hash. It
-// returns c unchanged unless the device is known to support such shortened cards.
+// returns c unchanged at the first meeting, when the list is certain to be needed.
 func (s *Syncer) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if p := s.peers[to]; p != nil && p.SupportsDigests {
+	if p := s.peers[to]; p != nil && p.CardDigest != nil {
 		c.Others, c.Complete = nil, false
 	}
 	return c
@@ -177,7 +176,7 @@ func (s *Syncer) applyCards(from enrol.Identity, c *peerCard, others []advertise
 	own := c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
 	s.addPeerAddresses(from.Device, from.Role)
 	if p := s.peers[from.Device]; p != nil {
-		p.ownAddresses, p.version = slices.Clone(own), versionPattern.FindString(c.Version)
+		p.ownAddresses, p.version, p.hasSentCard = slices.Clone(own), c.Version, true
 		if len(p.Addresses) > 0 && slices.Contains(own, p.Addresses[0]) { // still valid, and it may be the one that worked
 			own = slices.Concat(p.Addresses[:1], own)
 		}
@@ -191,11 +190,8 @@ func (s *Syncer) applyCards(from enrol.Identity, c *peerCard, others []advertise
 		p := s.peers[o.Device]
 		s.applyAdvertised(from, o, p == nil || len(o.Addresses) > 0 && !slices.Contains(p.Addresses, o.Addresses[0]))
 	}
-	if p := s.peers[from.Device]; p != nil {
-		p.SupportsDigests, p.CardDigest = len(c.Digest) == digestBytes, nil
-		if p.SupportsDigests {
-			p.CardDigest = c.Digest
-		}
+	if p := s.peers[from.Device]; p != nil && len(c.Digest) == digestBytes {
+		p.CardDigest = c.Digest
 	}
 	return c.Spaces[:min(len(c.Spaces), spacesMax)]
 }
@@ -213,7 +209,7 @@ func (s *Syncer) applyAdvertised(from enrol.Identity, o advertisedPeer, isNews b
 	if p.Reached.IsZero() && p.Site == "" && len(o.Name) <= limit.NameBytesMax && len(o.Site) <= limit.NameBytesMax {
 		p.Name, p.Site = cmp.Or(o.Name, p.Name), o.Site
 	}
-	// Only a node may name a URL to contact. One of an earlier release names none, which must not erase it.
+	// Only a node may name a URL to contact. One that does not know the URL must not erase it.
 	if from.Role == enrol.Node && o.Gateway != "" && s.sessions[o.Device] == nil {
 		s.setGateway(p, o.Gateway, from.Device)
 	}
@@ -234,10 +230,16 @@ func (s *Syncer) VersionOf(device record.DeviceID) string {
 	if device == s.cfg.Credentials.Identity().Device {
 		return versionPattern.FindString(s.cfg.Version)
 	}
+	version, _ := s.StatedVersion(device)
+	return version
+}
+
+// StatedVersion returns the version in a peer's last card, and whether it has sent one in this run.
+func (s *Syncer) StatedVersion(device record.DeviceID) (version string, hasSentCard bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if p := s.peers[device]; p != nil {
-		return p.version
+		return p.version, p.hasSentCard
 	}
-	return ""
+	return "", false
 }

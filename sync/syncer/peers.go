@@ -27,17 +27,17 @@ type peer struct {
 	Exchanged time.Time       `cbor:"8,keyasint"` // when something was last exchanged
 	// HasOldAddress is true if this device has moved since the two last met, so the peer only knows its old address.
 	HasOldAddress bool `cbor:"9,keyasint,omitempty"`
-	// SupportsDigests is true if the peer's release reads card digests. CardDigest is the digest of the list that it last sent, all of
-	// which is known here. Key 11 is not read, because the releases that wrote it dropped the gateways in that list.
-	SupportsDigests bool   `cbor:"10,keyasint,omitempty"`
-	CardDigest      []byte `cbor:"15,keyasint,omitempty"`
-	// Provisional is true if its last certificate was. It is then not advertised, because earlier releases would dial it in vain.
+	// CardDigest is the digest of the list that the peer last sent, all of which is known here. Stored lists may have the retired keys 10
+	// and 11.
+	CardDigest []byte `cbor:"15,keyasint,omitempty"`
+	// Provisional is true if its last certificate was. It is then not advertised, because its admission may still be refused.
 	Provisional bool `cbor:"12,keyasint,omitempty"`
 	// Gateway is the URL at which a node accepts tunnels. UsedGateway is true if the node was last reached there.
 	Gateway     string `cbor:"13,keyasint,omitempty"`
 	UsedGateway bool   `cbor:"14,keyasint,omitempty"`
 
 	version      string // of its program
+	hasSentCard  bool   // in this run
 	lastError    *PeerError
 	mismatches   int // see PeerStatus.HistoryMismatches
 	covered      bool

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/peerprogress"
+	"holdfast/sync/release"
 	"holdfast/sync/session"
 	"holdfast/sync/session/drive"
 	"holdfast/sync/transport"
@@ -290,7 +291,8 @@ func wrapConnectionError(err error) error {
 }
 
 // exchangeCards exchanges cards with a peer, records the addresses and devices that the peer's card lists, and returns that card.
-// inactive tells the peer that its user is inactive, and offer lists restricted spaces. It must finish within cardTimeout.
+// inactive tells the peer that its user is inactive, and offer lists restricted spaces. It must finish within cardTimeout, and it
+// refuses a peer of an outdated release.
 func (s *Syncer) exchangeCards(
 	ctx context.Context, framed *frameConn, to enrol.Identity, inactive bool, offer []record.Space,
 ) (peerCard, error) {
@@ -313,7 +315,7 @@ func (s *Syncer) exchangeCards(
 		return peerCard{}, err
 	}
 	others := theirs.Others
-	if len(theirs.Digest) > 0 && first.needsSecondCard(theirs.KnownDigest) {
+	if first.needsSecondCard(theirs.KnownDigest) {
 		if err := framed.writeCard(peerCard{Others: mine.Others}); err != nil {
 			return peerCard{}, err
 		}
@@ -325,7 +327,11 @@ func (s *Syncer) exchangeCards(
 		}
 		others = second.Others
 	}
+	theirs.Version = release.OfPeer(versionPattern.FindString(theirs.Version), theirs.Drill != nil)
 	theirs.Spaces = s.applyCards(to, &theirs, others)
+	if release.IsOutdated(theirs.Version) {
+		return peerCard{}, s.refuseOutdated(framed, to, theirs.Version)
+	}
 	return theirs, cmp.Or(s.settleDrill(framed, to, mine.Drill, theirs.Drill), framed.conn.SetDeadline(time.Time{}))
 }
 

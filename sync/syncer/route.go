@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/wakeup"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
+	"holdfast/sync/release"
 	"holdfast/sync/transport"
 	"holdfast/sync/tunnel"
 )
@@ -101,9 +102,9 @@ func (s *Syncer) dialRoutes(ctx context.Context, l *link, r routes) dialResult {
 	}
 }
 
-// isRefusal reports whether an authenticated peer has refused this device, as it would on any other route.
+// isRefusal reports whether an authenticated peer has refused this device or was refused, as it would be on any other route.
 func isRefusal(err error) bool {
-	codes := []fault.Code{enrol.DeviceRevoked, enrol.WipeAsked, enrol.CertificateExpired, fault.ClockSkewed}
+	codes := []fault.Code{enrol.DeviceRevoked, enrol.WipeAsked, enrol.CertificateExpired, fault.ClockSkewed, release.Outdated}
 	return err != nil && slices.Contains(codes, fault.CodeOf(err))
 }
 

@@ -70,6 +70,8 @@ type Config struct {
 	Version  string    // of this program, as peers are told
 	// OnSessionStart is called with the peer of each new session. It must not block and may be nil.
 	OnSessionStart func(transport.Peer)
+	// OnOutdated is called whenever a peer has been refused for its release. It may be nil.
+	OnOutdated func(peer enrol.Identity, version string)
 	// OnEphemeral receives the ephemeral messages of other devices. It must not block and may be nil.
 	OnEphemeral func(session.Ephemeral)
 	// Files stores the attached files and chooses which to fetch. Nil means the store's own, fetching all.

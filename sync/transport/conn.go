@@ -31,6 +31,7 @@ type Dialer struct {
 	Credentials *enrol.Credentials
 	Wall        clock.Wall
 	EntryFormat uint64 // the newest format of the cluster's log that this program reads; 0: the first
+	CheckNode   NodeCheck
 	// Connect opens the connection below TLS; nil is TCP.
 	Connect func(ctx context.Context, address string) (net.Conn, error)
 	// Tunnel reaches the addresses that are URLs of gateways. It may be nil.
@@ -80,6 +81,9 @@ func (d *Dialer) handshake(ctx context.Context, raw net.Conn, protocol string, e
 		return nil, err
 	}
 	peer, err := greetPeer(secured, d.Credentials, own, d.EntryFormat)
+	if err == nil {
+		err = d.CheckNode.apply(protocol, peer)
+	}
 	if err != nil {
 		return nil, err
 	}

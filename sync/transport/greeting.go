@@ -19,11 +19,16 @@ type greeting struct {
 	Millis   int64      `cbor:"1,keyasint"` // Unix time
 	Code     fault.Code `cbor:"2,keyasint"` // empty if the peer is accepted
 	Sentence string     `cbor:"3,keyasint"`
-	// EntryFormat is the newest Raft entry format that the program reads. Older releases send 0, which means the first.
+	// EntryFormat is the newest Raft entry format that the program reads. Zero means the first.
 	EntryFormat uint64 `cbor:"4,keyasint,omitempty"`
+	// Revision is greetingRevision, or zero from 0.4 and earlier.
+	Revision uint64 `cbor:"5,keyasint,omitempty"`
 }
 
-const greetingBytesMax = 1024
+const (
+	greetingBytesMax = 1024
+	greetingRevision = 1
+)
 
 // handshakeClock is this device's clock, with its reading from before the TLS handshake.
 type handshakeClock struct {
@@ -45,7 +50,7 @@ func (c handshakeClock) skewOf(peerTime time.Time) time.Duration {
 // and is sent to it. A wrong clock is reported before either side's refusal, because it makes valid certificates look expired.
 func greet(conn io.ReadWriter, peer enrol.Identity, own handshakeClock, entryFormat uint64, refusal error) (Peer, error) {
 	now := own.wall()
-	mine := greeting{Millis: now.UnixMilli(), EntryFormat: entryFormat}
+	mine := greeting{Millis: now.UnixMilli(), EntryFormat: entryFormat, Revision: greetingRevision}
 	if refusal != nil {
 		mine.Code, mine.Sentence = fault.CodeOf(refusal), fault.SentenceOf(refusal)
 	}
@@ -67,7 +72,9 @@ func greet(conn io.ReadWriter, peer enrol.Identity, own handshakeClock, entryFor
 	if theirs.Code != "" {
 		return Peer{}, fault.New(theirs.Code, "transport.peer", enrol.RefusalMessage(theirs.Code, theirs.Sentence))
 	}
-	return Peer{Identity: peer, Skew: own.skewOf(peerTime).Round(time.Second), EntryFormat: max(theirs.EntryFormat, 1)}, nil
+	return Peer{
+		Identity: peer, Skew: own.skewOf(peerTime).Round(time.Second), EntryFormat: max(theirs.EntryFormat, 1), revision: theirs.Revision,
+	}, nil
 }
 
 // firstError returns first, or second if first is nil.

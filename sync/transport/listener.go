@@ -31,6 +31,7 @@ type Config struct {
 	Wall        clock.Wall
 	Log         *slog.Logger
 	EntryFormat uint64 // the newest format of the cluster's log that this program reads; 0: the first
+	CheckNode   NodeCheck
 
 	ConnectionsMax int           // 0: limit.ConnectionsMax
 	HandshakesMax  int           // 0: limit.HandshakesMax; one remote host gets a quarter of them
@@ -213,6 +214,9 @@ func (l *Listener) handshake(ctx context.Context, tracked *trackedConn) (net.Con
 		return secured, protocol, tracked.identify(record.DeviceID{})
 	}
 	peer, err := greetPeer(secured, l.config.Credentials, own, l.config.EntryFormat)
+	if err == nil {
+		err = l.config.CheckNode.apply(protocol, peer)
+	}
 	if err != nil {
 		return nil, "", err
 	}

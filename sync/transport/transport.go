@@ -7,7 +7,6 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"net"
 	"strings"
 	"time"
 
@@ -39,6 +38,20 @@ type Peer struct {
 	Skew time.Duration
 	// EntryFormat is the newest Raft entry format that the peer's program reads, at least 1.
 	EntryFormat uint64
+
+	revision uint64 // of its greeting
+}
+
+// NodeCheck returns the reason not to run Raft with a node of 0.4 or earlier, or nil. Their greetings are all alike, so only the caller can
+// know which release it is. A nil NodeCheck admits every node.
+type NodeCheck func(enrol.Identity) error
+
+// apply runs the check if the protocol and the peer call for it.
+func (check NodeCheck) apply(protocol string, peer Peer) error {
+	if check == nil || !isNodesOnly(protocol) || peer.revision > 0 {
+		return nil
+	}
+	return check(peer.Identity)
 }
 
 // RaftProtocol returns the ALPN name for Raft in a generation of the cluster, so that members of different generations cannot even
@@ -134,17 +147,15 @@ func notANodeError(op string) error {
 // unchanged, and other network errors count as temporary.
 func wrapDialError(err error, op, address string) error {
 	var f *fault.Fault
-	var refused *net.OpError
-	isAlert := errors.As(err, &refused) && refused.Op == "remote error" // how crypto/tls marks a TLS alert, for which it exports no type
 	switch {
 	case err == nil || errors.As(err, &f):
 		return err
-	case isAlert && strings.HasSuffix(refused.Err.Error(), "no application protocol"):
+	case isProtocolNotOffered(err):
 		return fault.Wrap(
 			err, fault.Unavailable, op,
 			i18n.T("transport.protocolNotOffered", "The device at {{.address}} does not offer the requested service.", "address", address),
 		)
-	case isAlert:
+	case tlsAlert(err) != "":
 		return fault.Wrap(
 			err, enrol.NotEnrolled, op,
 			i18n.T(

@@ -42,7 +42,7 @@ func (s *Service) Devices(context.Context) ([]operations.Device, error) {
 			Cloned: state.Shown(identity.FieldCopied).AsFlag(), Person: s.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()),
 			LastSeen: lastSeen[record.DeviceID(row.ID)], LeftBehind: s.replica.leftBehindIn(record.DeviceID(row.ID)),
 			ClockOffset: int(state.Shown(identity.FieldClockSkew).AsInteger()),
-			Version:     s.versionOf(state),
+			Version:     s.versionOf(state), Outdated: s.isOutdated(state),
 		}
 		s.replica.describeAdmission(&device, state)
 		committed, err := s.replica.Store.Committed(row.ID)

@@ -55,10 +55,14 @@ func (s *Service) ClusterHealth(ctx context.Context) (operations.ClusterHealth, 
 	if err != nil {
 		return health, err
 	}
+	outdated, err := s.outdatedDeviceChecks()
+	if err != nil {
+		return health, err
+	}
 	status := s.syncer.Status()
 	health.Checks = slices.Concat(
 		health.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), clones, s.config.CrashChecks,
-		configuration,
+		outdated, configuration,
 	)
 	health.Checks = slices.Concat(
 		s.historyChecks(&status), health.Checks, s.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks(),

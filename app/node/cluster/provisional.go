@@ -228,8 +228,7 @@ func (s *Service) awaitsFirstNodeContact() bool {
 }
 
 // askNodesForCertificate asks each known node in turn, connected ones first, until one replaces this device's provisional certificate, and
-// then restarts the sync sessions. A refusal is only logged and is not final, because a node of an earlier release refuses every
-// provisional certificate.
+// then restarts the sync sessions. A refusal is only logged, because another node or a later attempt may succeed.
 func (s *Service) askNodesForCertificate(ctx context.Context) {
 	connected := s.ConnectedNodes()
 	var near, far []enrol.Peer
@@ -243,21 +242,9 @@ func (s *Service) askNodesForCertificate(ctx context.Context) {
 	for _, peer := range append(near, far...) {
 		err := s.renewAt(ctx, append(peer.Addresses, s.syncer.Gateways(peer.Device)...))
 		if err == nil {
-			s.syncer.RestartSessions() // peers of earlier releases accept this device now
+			s.syncer.RestartSessions() // Peers judge a session by the certificate with which it began.
 			return
 		}
 		s.log.Debug("the provisional certificate could not be exchanged yet", "error", err)
 	}
-}
-
-// explainPeerError returns the message for a failure to sync with a peer. If this device is provisional and was rejected as not enrolled,
-// the message says instead that the peer probably runs an earlier release.
-func (s *Service) explainPeerError(failure *syncer.PeerError) i18n.Text {
-	if failure.Code != enrol.NotEnrolled || !s.replica.Trust.Identity().IsProvisional() {
-		return failure.Sentence
-	}
-	return i18n.T(
-		"cluster.provisionalRejected",
-		"That device does not accept provisional certificates, probably because it runs an older version. It will sync with this one once a node has confirmed the admission.",
-	)
 }

@@ -106,6 +106,7 @@ type Service struct {
 	node                 *node.Node          // nil on a desktop that joined a cluster
 	lostCommits          *lostcommit.Tracker // set with node
 	syncer               *syncer.Syncer
+	startedSyncer        atomic.Pointer[syncer.Syncer]                 // for the Raft member, which starts first
 	onHealthSample       atomic.Pointer[func(record.DeviceID, string)] // see SubscribeToSamples
 	onRetry              atomic.Pointer[func(string)]                  // see SubscribeToRetries
 	presence             *presenceService
@@ -192,7 +193,9 @@ func (s *Service) listenAddress(requested string) string {
 
 // listen creates the dialer, opens the port and saves its address for the next start.
 func (s *Service) listen(_, serviceCtx context.Context) error {
-	s.dialer = &transport.Dialer{Credentials: s.replica.Trust, Wall: s.wall, EntryFormat: EntryFormat(), Tunnel: s.config.Tunnel}
+	s.dialer = &transport.Dialer{
+		Credentials: s.replica.Trust, Wall: s.wall, EntryFormat: EntryFormat(), CheckNode: s.checkNodeRelease, Tunnel: s.config.Tunnel,
+	}
 	listener, err := s.openPort(serviceCtx)
 	if err != nil {
 		return err
@@ -228,7 +231,7 @@ func (s *Service) openListener(serviceCtx context.Context, at transport.Config) 
 		Protocols: []string{
 			transport.Session, transport.RaftProtocol(s.place.Generation), transport.Leave, transport.Probe, transport.Enrolment,
 		},
-		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, EntryFormat: EntryFormat(),
+		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, EntryFormat: EntryFormat(), CheckNode: s.checkNodeRelease,
 	})
 }
 

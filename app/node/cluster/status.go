@@ -43,10 +43,12 @@ func (s *Service) startSyncer(ctx, serviceCtx context.Context) error {
 		s.queueReadiness(ReadinessEvent{From: peer.Device, IsNewSession: true})
 		s.running.Go(func() { s.handleClockSkew(serviceCtx, peer) })
 	}
+	config.OnOutdated = func(peer enrol.Identity, version string) { s.noteOutdated(serviceCtx, peer, version) }
 	var err error
 	if s.syncer, err = syncer.New(ctx, config); err != nil {
 		return err
 	}
+	s.startedSyncer.Store(s.syncer)
 	s.onClose(s.syncer.Close)
 	s.running.Go(s.answerProbes)
 	s.replica.inactive.Store(new(s.syncer.Inactive))
@@ -188,7 +190,7 @@ func (s *Service) Status() site.SyncStatus {
 			),
 		}
 	}
-	view.Notices = append(s.notices(&status), s.olderNodeChecks(status.Peers)...)
+	view.Notices = slices.Concat(s.notices(&status), s.olderNodeChecks(status.Peers), s.outdatedNodeNotices(status.Peers))
 	// These warnings take precedence over what the sessions report.
 	if warnings := slices.Concat(s.haltChecks(), s.historyChecks(&status)); len(warnings) > 0 {
 		view.Sentence = warnings[0].Sentence
@@ -255,7 +257,7 @@ func (s *Service) peerView(p *syncer.PeerStatus) site.Peer {
 		view.LastExchange = &p.LastExchange
 	}
 	if p.LastError != nil {
-		view.Error = &site.SyncError{Code: string(p.LastError.Code), Sentence: s.explainPeerError(p.LastError)}
+		view.Error = &site.SyncError{Code: string(p.LastError.Code), Sentence: p.LastError.Sentence}
 	}
 	return view
 }

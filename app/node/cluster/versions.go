@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/sync/enrol"
+	"holdfast/sync/release"
 	"holdfast/sync/syncer"
 )
 
@@ -66,11 +67,10 @@ func (s *Service) recordVersions(ctx context.Context, checked map[record.DeviceI
 }
 
 // devicesToRecord returns the connected devices whose versions this node records. Each device is handled by one node: a desktop by the
-// node that it is connected to, and nodes by the leader. There are none while the leader's version is unknown, since a leader of the first
-// release would park the edits.
+// node that it is connected to, and nodes by the leader. There are none without a leader.
 func (s *Service) devicesToRecord() []record.DeviceID {
 	leadership := s.node.Leader()
-	if s.syncer.VersionOf(leadership.Leader) == "" {
+	if leadership.Leader.IsZero() {
 		return nil
 	}
 	var devices []record.DeviceID
@@ -85,11 +85,15 @@ func (s *Service) devicesToRecord() []record.DeviceID {
 	return devices
 }
 
-// recordVersion saves an edit with a device's program version, unless its record already has it. exists is false if there is no record.
+// recordVersion saves an edit with a device's program version, unless its record already has it. A development build has none, and only
+// clears an outdated one. exists is false if there is no record.
 func (s *Service) recordVersion(ctx context.Context, device record.DeviceID, version string) (exists bool, err error) {
 	state, err := s.replica.Store.View(identity.DeviceRecord(device))
-	if err != nil || state == nil || state.Text(identity.FieldVersion) == version {
-		return state != nil, err
+	if err != nil || state == nil {
+		return false, err
+	}
+	if recorded := state.Text(identity.FieldVersion); recorded == version || version == "" && !release.IsOutdated(recorded) {
+		return true, nil
 	}
 	mutation := state.SetMutation(identity.FieldVersion, record.Text(version))
 	_, err = s.replica.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_version", Mutations: []record.Mutation{mutation}})
@@ -101,7 +105,12 @@ func (s *Service) versionOf(device *record.State) string {
 	if record.DeviceID(device.ID) == s.device.ID() {
 		return s.config.Version
 	}
-	return cmp.Or(device.Text(identity.FieldVersion), s.syncer.VersionOf(record.DeviceID(device.ID)))
+	recorded := device.Text(identity.FieldVersion)
+	stated, hasSentCard := s.syncer.StatedVersion(record.DeviceID(device.ID))
+	if hasSentCard && release.IsOutdated(recorded) && !release.IsOutdated(stated) {
+		return stated // Its upgrade is recorded only once the cluster has a leader again.
+	}
+	return cmp.Or(recorded, stated)
 }
 
 // olderNodeChecks warns about a connected node with an older version. Edits that it does not understand stay pending, and nothing else
@@ -123,9 +132,13 @@ func (r *Replica) Features(running *syncer.Syncer, peers []syncer.PeerStatus) fe
 		}
 		device, err := r.Store.View(identity.DeviceRecord(peer.Device))
 		if err == nil && device != nil && len(device.Shown(identity.FieldRevoked)) == 0 {
+			stated, recorded := running.VersionOf(peer.Device), device.Text(identity.FieldVersion)
+			if !peer.Connected { // It may have been upgraded since its last session with this device.
+				stated = cmp.Or(recorded, stated)
+			}
 			gate.Nodes = append(gate.Nodes, feature.Node{
 				Name: cmp.Or(device.Text(identity.FieldTitle), peer.Device.String()), IsConnected: peer.Connected,
-				Version: cmp.Or(running.VersionOf(peer.Device), device.Text(identity.FieldVersion)),
+				Version: cmp.Or(stated, recorded),
 			})
 		}
 	}

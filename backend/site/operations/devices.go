@@ -21,7 +21,8 @@ type Device struct {
 	RevokedAs   string     `json:"shutOut,omitempty" doc:"how it was revoked: left or compromised"`
 	Wipe        bool       `json:"wipe,omitempty" doc:"its data is erased at the next contact"`
 	ClockOffset int        `json:"clockOff,omitempty" doc:"seconds by which its clock is ahead of the sync nodes; negative if it is behind"`
-	Version     string     `json:"version,omitempty" doc:"the program version that a node last saw; version 0.1 reports none"`
+	Version     string     `json:"version,omitempty" doc:"the program version that a node last saw"`
+	Outdated    bool       `json:"outdated,omitempty" doc:"its version is too old to sync with this one, so it must be upgraded"`
 	Cloned      bool       `json:"copied,omitempty" doc:"two copies of the device wrote under the same identity, and this is not resolved yet"`
 	// LeftBehind is set on nodes that were not included in a recovery of the cluster and have not rejoined it.
 	LeftBehind string `json:"leftBehind,omitempty" doc:"the generation in which the cluster was recovered without this node; it no longer votes"`

@@ -10004,6 +10004,8 @@ export interface components {
              */
             mayAdmitUntil?: string;
             name: string;
+            /** @description its version is too old to sync with this one, so it must be upgraded */
+            outdated?: boolean;
             person?: components["schemas"]["Ref"];
             /** @description it joined without a node, and its admission is not committed yet */
             provisional?: boolean;
@@ -10019,7 +10021,7 @@ export interface components {
             site?: string;
             /** @description further sites whose data it receives */
             sites: string[];
-            /** @description the program version that a node last saw; version 0.1 reports none */
+            /** @description the program version that a node last saw */
             version?: string;
             /** @description its data is erased at the next contact */
             wipe?: boolean;

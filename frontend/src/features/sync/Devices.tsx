@@ -144,6 +144,8 @@ export function Devices({ ownDeviceId }: { ownDeviceId: string }) {
                         <ToneBadge tone="risk" icon={IconClockExclamation} label={t.admission.provisional} />
                       ) : device.copied === true ? (
                         <CopiedBadge device={device} mayRevoke={canRevoke} />
+                      ) : device.outdated === true ? (
+                        <ToneBadge tone="risk" icon={IconAlertTriangle} label={t.sync.upgradeRequired} />
                       ) : (device.clockOff ?? 0) !== 0 ? (
                         <ToneBadge
                           tone="risk"

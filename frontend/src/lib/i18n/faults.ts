@@ -151,6 +151,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   needs_newer: 'waiting',
   outage_readiness: 'readiness',
   older_node: 'waiting',
+  outdated_device: 'devices',
   device_copied: 'devices',
   node: 'nodes',
   node_outside: 'nodes',

@@ -2249,6 +2249,7 @@ export interface Messages {
     needs_newer: string;
     outage_readiness: string;
     older_node: string;
+    outdated_device: string;
     device_copied: string;
     node: string;
     node_outside: string;
@@ -6644,6 +6645,7 @@ export interface Messages {
     invitePersonHint: string;
     inviteeNew: string;
     inviteeWithoutRole: (values: { name: string }) => string;
+    upgradeRequired: string;
     deviceActive: string;
     mayNotInvite: string;
   };
