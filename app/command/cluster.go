@@ -1,7 +1,6 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -337,8 +336,7 @@ func printStatus(w printer, status *api.Status, zone *time.Location, labels kind
 	)
 	unlisted := status.Waiting // a space is only listed after its first commit
 	for _, s := range status.Spaces {
-		name := cmp.Or(w.text(s.Label), s.Space) // a running Holdfast of an earlier release sends no label
-		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%.16s\n", name, s.Generation, s.Commit, s.Pending, s.Digest)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%.16s\n", w.text(s.Label), s.Generation, s.Commit, s.Pending, s.Digest)
 		unlisted -= s.Pending
 	}
 	if unlisted > 0 {

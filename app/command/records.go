@@ -135,13 +135,13 @@ func (e *environment) listRecords(ctx context.Context, conn *client, name string
 }
 
 // checkListExport fails with fault.Forbidden if the site enforces export permissions and the user may not export lists. The operator of a
-// node that belongs to no person needs no permission, and a running Holdfast of an earlier release does not know this one.
+// node that belongs to no person needs no permission.
 func checkListExport(ctx context.Context, conn *client) error {
 	var me site.Me
 	if err := conn.call(ctx, http.MethodGet, "/me", nil, &me); err != nil {
 		return err
 	}
-	if isAllowed, isKnown := me.May[policy.ListExport]; isAllowed || !isKnown || me.Person == nil {
+	if me.May[policy.ListExport] || me.Person == nil {
 		return nil
 	}
 	return fault.New(fault.Forbidden, "command.list", i18n.T(

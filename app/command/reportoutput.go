@@ -84,8 +84,8 @@ func (e *environment) printMetric(ctx context.Context, conn *client, path string
 	}
 	e.warnOfMissingSites(report.MissingSites)
 	zone, err := sla.ZoneNamed(report.Zone)
-	if err != nil { // the running program is of an earlier release
-		zone = time.Local
+	if err != nil {
+		return err
 	}
 	if e.asCSV {
 		for _, note := range slices.Concat(report.Where, report.OtherNotes()) { // standard output holds only the table

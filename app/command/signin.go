@@ -32,9 +32,7 @@ func signedIn(ctx context.Context, conn *client) (*client, error) {
 			"command.pinNotChosen",
 			"Your organisation requires a sign-in, and this computer has no PIN yet. Choose one in the Holdfast window, or in a browser with holdfast serve. Then run the command again while you are signed in, or set HOLDFAST_PIN.",
 		))
-	case user == "" && pin == "":
-		return conn, nil // a running Holdfast of an earlier release has no sign-in status
-	case err == nil:
+	case err == nil && (user != "" || pin != ""):
 		err = conn.signIn(ctx, &status, user, pin)
 	}
 	if err != nil {

@@ -38,7 +38,7 @@ func TestStatusAccountsForAllPendingEditsAndDelayedWork(t *testing.T) {
 	var out strings.Builder
 	var labels kindLabels
 	var status api.Status
-	status.Waiting, status.Spaces = 29, []site.SpaceStatus{{Space: "org", Pending: 2}}
+	status.Waiting, status.Spaces = 29, []site.SpaceStatus{{Label: i18n.Verbatim("Organisation"), Pending: 2}}
 	printStatus(printer{Writer: &out}, &status, time.UTC, labels)
 	printDelays(printer{Writer: &out}, &operations.Delays{
 		Delays: []site.Delay{

@@ -29,9 +29,6 @@ func (c *client) zone(ctx context.Context) (*time.Location, error) {
 	if err := c.call(ctx, http.MethodGet, "/setup", nil, &setup); err != nil {
 		return nil, err
 	}
-	if setup.Zone == "" { // the running program is of an earlier release
-		return time.Local, nil
-	}
 	return sla.ZoneNamed(setup.Zone)
 }
 

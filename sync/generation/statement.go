@@ -62,9 +62,9 @@ type Statement struct {
 	Founder    record.DeviceID   `cbor:"5,keyasint"` // the first voter
 	Former     []record.DeviceID `cbor:"6,keyasint"` // the nodes of earlier Raft clusters, which no longer take part
 	Begun      int64             `cbor:"7,keyasint"` // Unix time
-	// Abandoned lists frontiers known to lie on another branch, even if they precede the bases' tails. Earlier releases ignore them.
+	// Abandoned lists frontiers known to lie on another branch, even if they precede the bases' tails.
 	Abandoned []record.Frontier `cbor:"8,keyasint,omitempty"`
-	// NumberGap is how many record numbers each sequence skips, because the lost cluster may have issued them. Earlier releases ignore it.
+	// NumberGap is how many record numbers each sequence skips, because the lost cluster may have issued them.
 	NumberGap uint32 `cbor:"9,keyasint,omitempty"`
 }
 

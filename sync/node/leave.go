@@ -29,7 +29,7 @@ type leaveResponse struct {
 	Leader   string     `cbor:"2,keyasint,omitempty"` // the node to ask instead, as "host:port"
 	Code     fault.Code `cbor:"3,keyasint,omitempty"`
 	Sentence string     `cbor:"4,keyasint,omitempty"`
-	Message  string     `cbor:"5,keyasint,omitempty"` // Sentence as encoded by i18n.Text.Encode; earlier releases ignore it
+	Message  string     `cbor:"5,keyasint,omitempty"` // Sentence as encoded by i18n.Text.Encode
 }
 
 const (

@@ -1,7 +1,7 @@
 package session
 
 // Alert is a node's warning about a restore from an old copy. It is only displayed and never affects a decision. It is sent in Hello
-// and Progress under keys that earlier releases ignore.
+// and Progress.
 type Alert uint64
 
 // The alerts. Where nodes disagree, the highest one is shown. Numbers are only ever appended.

@@ -48,7 +48,7 @@ func (s *Session) requestBlobs() {
 
 // hasRoomToOvertake reports whether a further blob may be requested, which the peer would send first if it were the smallest.
 func (s *Session) hasRoomToOvertake() bool {
-	return s.cfg.BlobPriorities != nil && s.peer.PacesBlobs && len(s.downloads) < concurrentBlobsMax+overtakingBlobsMax
+	return s.cfg.BlobPriorities != nil && len(s.downloads) < concurrentBlobsMax+overtakingBlobsMax
 }
 
 func (s *Session) isMuchSmallerThanDownloads(hash record.Hash) bool {
@@ -85,9 +85,6 @@ func (s *Session) requestBlob(hash record.Hash) bool {
 
 // cancelDownloads asks the peer to stop sending the selected blobs. Each download goes on until the peer confirms or the blob is complete.
 func (s *Session) cancelDownloads(isSelected func(record.Hash) bool) {
-	if !s.peer.PacesBlobs {
-		return
-	}
 	for _, hash := range sortedHashes(s.downloads) {
 		if download := s.downloads[hash]; !download.cancelled && isSelected(hash) {
 			download.cancelled = true

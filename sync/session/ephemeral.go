@@ -9,17 +9,17 @@ type Ephemeral struct {
 	Device record.DeviceID `cbor:"3,keyasint"` // the originator; a node relays messages of other devices
 	Number uint64          `cbor:"4,keyasint"` // distinguishes the messages of one device
 	Signal uint64          `cbor:"5,keyasint"` // interpreted by the application
-	// Person is who works on the device, if several people can. Earlier releases ignore it.
+	// Person is who works on the device, if several people can.
 	Person record.ID `cbor:"6,keyasint,omitzero"`
-	// Health is a node's encoded health sample, in a message without a record. Earlier releases neither read nor relay it.
+	// Health is a node's encoded health sample, in a message without a record.
 	Health string `cbor:"7,keyasint,omitempty"`
-	// RetryJob names a failed job that Person asks the node in Record to run again. Releases before 0.4 neither read nor relay it.
+	// RetryJob names a failed job that Person asks the node in Record to run again.
 	RetryJob string `cbor:"8,keyasint,omitempty"`
-	// Marks asks one peer for inbox marks, or answers it. It is neither relayed nor dropped as stale. Releases before 0.4 do not read it.
+	// Marks asks one peer for inbox marks, or answers it. It is neither relayed nor dropped as stale.
 	Marks string `cbor:"9,keyasint,omitempty"`
-	// Readiness carries readiness reports to one peer, which does not relay the message. Releases before 0.4 do not read it.
+	// Readiness carries readiness reports to one peer, which does not relay the message.
 	Readiness string `cbor:"10,keyasint,omitempty"`
-	// CheckReadiness asks the devices of responders for new readiness reports. Releases before 0.4 neither read nor relay it.
+	// CheckReadiness asks the devices of responders for new readiness reports.
 	CheckReadiness bool `cbor:"11,keyasint,omitempty"`
 }
 
@@ -37,15 +37,14 @@ func (*Ephemeral) Kind() Kind { return KindEphemeral }
 // validate returns a description if the space's name is invalid, and otherwise "".
 func (e *Ephemeral) validate() string { return validateSpace(e.Space) }
 
-// nextEphemeralMessages drains the queue and returns its messages for shared spaces. A peer of an older release gets none, because it
-// would end the session over the unknown kind.
+// nextEphemeralMessages drains the queue and returns its messages for shared spaces.
 func (s *Session) nextEphemeralMessages() []Message {
 	if s.cfg.Ephemeral == nil {
 		return nil
 	}
 	var out []Message
 	for _, m := range s.cfg.Ephemeral.Drain() {
-		if s.peer.SupportsEphemeral && s.shared[m.Space] != nil {
+		if s.shared[m.Space] != nil {
 			out = append(out, m)
 		}
 	}

@@ -23,7 +23,7 @@ func (q *fakeQueue) Drain() []*session.Ephemeral {
 func (q *fakeQueue) Deliver(m *session.Ephemeral) { q.delivered = append(q.delivered, m) }
 
 // liveSession returns a session that has received a peer's Hello, and the peer's ID.
-func liveSession(t *testing.T, own session.EphemeralQueue, node bool, hear bool) (*session.Session, record.DeviceID) {
+func liveSession(t *testing.T, own session.EphemeralQueue, node bool) (*session.Session, record.DeviceID) {
 	t.Helper()
 	here, there := memory.New(memory.Key("A"), 1), memory.New(memory.Key("B"), 1)
 	s := session.New(session.Config{
@@ -33,7 +33,7 @@ func liveSession(t *testing.T, own session.EphemeralQueue, node bool, hear bool)
 	s.Start()
 	hello := &session.Hello{
 		Protocol: session.Range{From: 1, To: 1}, Format: session.Range{From: 1, To: record.FormatVersion}, Device: there.ID(),
-		Cluster: "acme", SupportsEphemeral: hear,
+		Cluster:   "acme",
 		Positions: []session.Position{{Frontier: record.Frontier{Space: "site/LYO"}}},
 	}
 	if _, err := s.Step(t.Context(), hello); err != nil {
@@ -46,26 +46,23 @@ func countEphemeral(messages []session.Message) int {
 	return len(slices.DeleteFunc(slices.Clone(messages), func(m session.Message) bool { return m.Kind() != session.KindEphemeral }))
 }
 
-// An older release ends the session over a message of an unknown kind, so it must never get one.
-func TestEphemeralMessagesGoOnlyToPeersThatSupportThem(t *testing.T) {
-	for _, knows := range []bool{true, false} {
-		own := &fakeQueue{}
-		s, _ := liveSession(t, own, false, knows)
-		own.waiting = []*session.Ephemeral{{Space: "site/LYO", Number: 1}, {Space: "site/BER", Number: 2}}
-		out, err := s.Poll(t.Context())
-		if want := map[bool]int{true: 1}[knows]; err != nil || countEphemeral(out) != want {
-			t.Errorf("a peer that knows them: %v; it got %d, want %d: %v", knows, countEphemeral(out), want, err)
-		}
-		if len(own.waiting) != 0 {
-			t.Error("what could not be said waits for later")
-		}
+func TestEphemeralMessagesAreSentOnlyForSharedSpaces(t *testing.T) {
+	own := &fakeQueue{}
+	s, _ := liveSession(t, own, false)
+	own.waiting = []*session.Ephemeral{{Space: "site/LYO", Number: 1}, {Space: "site/BER", Number: 2}}
+	out, err := s.Poll(t.Context())
+	if err != nil || countEphemeral(out) != 1 {
+		t.Errorf("the peer got %d messages, want 1: %v", countEphemeral(out), err)
+	}
+	if len(own.waiting) != 0 {
+		t.Error("what could not be said waits for later")
 	}
 }
 
 func TestDesktopCannotRelayEphemeralMessages(t *testing.T) {
 	for _, node := range []bool{true, false} {
 		own := &fakeQueue{}
-		s, peer := liveSession(t, own, node, true)
+		s, peer := liveSession(t, own, node)
 		for _, device := range []record.DeviceID{peer, {7}} {
 			if _, err := s.Step(t.Context(), &session.Ephemeral{Space: "site/LYO", Device: device}); err != nil {
 				t.Fatal(err)

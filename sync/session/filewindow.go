@@ -11,7 +11,7 @@ const (
 	bucketBytes, bucketBytesMax = 256 << 10, 4 << 20
 	// headroom is the least that a fast link's window holds beyond one round trip.
 	headroom = 40 * time.Millisecond
-	// assumedFlushTime applies to earlier releases, which do not report theirs.
+	// assumedFlushTime applies until the receiver has reported its own.
 	assumedFlushTime = 30 * time.Millisecond
 	// growthMax bounds a growing window by how long it would take to drain if the link were no faster than it has shown.
 	growthMax = 2 * time.Second

@@ -51,7 +51,7 @@ func TestEditsTravelBothWaysWhileASnapshotIsInstalled(t *testing.T) {
 	assertEqualStores(t, laptop, node)
 }
 
-// A node of an earlier release sends commits right after the last chunk, as this one does to a peer that takes no previews.
+// A node sends commits right after the last chunk to a peer that takes no previews.
 func TestCommitsThatFollowASnapshotWaitForItsInstallation(t *testing.T) {
 	laptop, node := newLaptopBehindTrimmedLog(t)
 	var install func()

@@ -57,7 +57,7 @@ type HeldTail struct {
 type Position struct {
 	Frontier record.Frontier `cbor:"1,keyasint"`
 	Tails    []HeldTail      `cbor:"2,keyasint,omitempty"`
-	// Oldest is set in a desktop's Hello to a node if the desktop's log has been trimmed. Earlier releases neither send nor read it.
+	// Oldest is set in a desktop's Hello to a node if the desktop's log has been trimmed.
 	Oldest *OldestCommit `cbor:"3,keyasint,omitempty"`
 }
 
@@ -81,13 +81,13 @@ type Hello struct {
 	AcceptsReplacement bool `cbor:"8,keyasint,omitempty"`
 	// Generations are the signed statements of the cluster's forced recoveries that the sender knows, oldest first.
 	Generations [][]byte `cbor:"9,keyasint,omitempty"`
-	// SupportsEphemeral is true if the sender understands Ephemeral messages.
+	// SupportsEphemeral is only read by 0.4, which sends no Ephemeral messages without it.
 	SupportsEphemeral bool `cbor:"10,keyasint,omitempty"`
 	// Alert is here as well as in Progress, because a session between diverged histories ends after the Hello.
 	Alert Alert `cbor:"11,keyasint,omitempty"`
-	// NoLeader is true if the sender is a node that knows no Raft leader. Earlier releases neither send nor read it.
+	// NoLeader is true if the sender is a node that knows no Raft leader.
 	NoLeader bool `cbor:"12,keyasint,omitempty"`
-	// PacesBlobs is true if the sender keeps blobs from delaying edits, and understands BlobWant.Cancel.
+	// PacesBlobs is only read by 0.4, which sends no BlobWant.Cancel and ignores Progress.FlushMillis without it.
 	PacesBlobs bool `cbor:"13,keyasint,omitempty"`
 	// AcceptsPreviews is true if the sender takes a Preview that states its Commit, and understands Commits.TailsReported.
 	AcceptsPreviews bool `cbor:"14,keyasint,omitempty"`
@@ -101,11 +101,11 @@ type Progress struct {
 	Positions []Position `cbor:"2,keyasint,omitempty"`
 	Alert     Alert      `cbor:"3,keyasint,omitempty"` // the sender's current one
 	NoLeader  bool       `cbor:"4,keyasint,omitempty"` // see Hello
-	// PeerUpdate is a node's news about other devices' addresses, which the session does not interpret. Earlier releases ignore it.
+	// PeerUpdate is a node's news about other devices' addresses, which the session does not interpret.
 	PeerUpdate []byte `cbor:"5,keyasint,omitempty"`
-	// OtherTransfers is how many other sessions of a desktop are transferring files. Earlier releases ignore it.
+	// OtherTransfers is how many other sessions of a desktop are transferring files.
 	OtherTransfers uint8 `cbor:"6,keyasint,omitempty"`
-	// FlushMillis is how long the sender has lately needed to store a BlobChunk. Earlier releases ignore it.
+	// FlushMillis is how long the sender has lately needed to store a BlobChunk.
 	FlushMillis uint8 `cbor:"7,keyasint,omitempty"`
 }
 
@@ -180,14 +180,14 @@ type SnapshotOffer struct {
 	RecordsFirst bool   `cbor:"2,keyasint,omitempty"`
 	Records      uint64 `cbor:"3,keyasint,omitempty"` // the number of records; zero if not stated
 	// TailsReported is true if the sender has reported how many of the receiver's own tentative edits it holds, committed or not. The
-	// receiver can then send the others during the import. Earlier releases neither send nor read it.
+	// receiver can then send the others during the import.
 	TailsReported bool `cbor:"4,keyasint,omitempty"`
 	// Renewal lets the receiver keep its rows of the snapshot that this one replaces; see Hello.AcceptsRenewal.
 	Renewal *store.Renewal `cbor:"6,keyasint,omitempty"`
 	// IsRenewal is true if this offer takes the place of one that the receiver has accepted in this session.
 	IsRenewal bool `cbor:"7,keyasint,omitempty"`
 	// SketchCells asks for a sketch of that size with that Salt. The offer is repeated until a sketch suffices, without SketchCells if the
-	// sender has one but is still reading its own rows. Earlier releases ignore both. Key 5 asked for a sketch in one piece.
+	// sender has one but is still reading its own rows. Key 5 asked for a sketch in one piece.
 	SketchCells uint64      `cbor:"8,keyasint,omitempty"`
 	Salt        record.Hash `cbor:"9,keyasint,omitzero"`
 }
@@ -238,7 +238,7 @@ type Preview struct {
 type BlobWant struct {
 	Hash   record.Hash `cbor:"1,keyasint"`
 	Offset uint64      `cbor:"2,keyasint"`
-	// Cancel withdraws the request instead. It is sent only to a peer whose Hello has PacesBlobs.
+	// Cancel withdraws the request instead.
 	Cancel bool `cbor:"3,keyasint,omitempty"`
 }
 

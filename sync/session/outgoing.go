@@ -186,9 +186,7 @@ func (s *Session) handleProgress(m *Progress) error {
 	if m.Received < acknowledged || m.Received > s.sentCount {
 		return violation("session.Progress", "messages are acknowledged that were not sent")
 	}
-	if s.peer.PacesBlobs {
-		s.blobWindow.flushTime = time.Duration(m.FlushMillis) * time.Millisecond
-	}
+	s.blobWindow.flushTime = time.Duration(m.FlushMillis) * time.Millisecond
 	for _, sent := range s.inFlight[:m.Received-acknowledged] {
 		sent.window.acknowledge(sent, s.cfg.Now())
 	}

@@ -30,7 +30,6 @@ func TestEditsOvertakeFilesOnASlowLink(t *testing.T) {
 		"satellite":             {1, func(l *simulatedLink) { l.latency = 350 * time.Millisecond; download(l) }},
 		"shaper with a burst":   {1, func(l *simulatedLink) { l.burst = 64 << 10; download(l) }},
 		"compressible at first": {1, func(l *simulatedLink) { l.attach(l.peers[0], append(make([]byte, 8<<20), photo(1)...)) }},
-		"to an earlier release": {1, func(l *simulatedLink) { l.laptop.isUnpaced = true; l.drop(); l.connect(); download(l) }},
 		"shaper with a full bucket": {1, func(l *simulatedLink) {
 			l.burst = 64 << 10
 			l.run(time.Minute, nil)
@@ -145,23 +144,20 @@ func TestAMeteredConnectionStopsARunningDownload(t *testing.T) {
 }
 
 func TestStatusAdmitsThatEditsMayBeStuckBehindAFile(t *testing.T) {
-	for _, isEarlierRelease := range []bool{true, false} {
-		l := newSimulatedLink(t, 100<<20, mobileLatency, 1)
-		l.peers[0].isUnpaced = isEarlierRelease
-		hash := l.attach(l.peers[0], randomContent(1, 8<<20))
-		l.connect()
-		l.run(time.Minute, func() bool { return l.blobBytes > 2<<20 })
-		if got := l.ends[0].Status().Congested; got != isEarlierRelease {
-			t.Errorf("on a fast link, congested is %v", got)
-		}
-		l.rate, l.laptop.isMetered = slowRate, isEarlierRelease
-		if l.run(20*time.Second, nil); !l.ends[0].Status().Congested {
-			t.Error("the link has slowed unnoticed")
-		}
-		l.rate = 100 << 20
-		if l.awaitFile(l.laptop, hash); l.ends[0].Status().Congested {
-			t.Error("the link counts as congested after the transfer")
-		}
+	l := newSimulatedLink(t, 100<<20, mobileLatency, 1)
+	hash := l.attach(l.peers[0], randomContent(1, 8<<20))
+	l.connect()
+	l.run(time.Minute, func() bool { return l.blobBytes > 2<<20 })
+	if l.ends[0].Status().Congested {
+		t.Error("a fast link counts as congested")
+	}
+	l.rate = slowRate
+	if l.run(20*time.Second, nil); !l.ends[0].Status().Congested {
+		t.Error("the link has slowed unnoticed")
+	}
+	l.rate = 100 << 20
+	if l.awaitFile(l.laptop, hash); l.ends[0].Status().Congested {
+		t.Error("the link counts as congested after the transfer")
 	}
 }
 

@@ -220,7 +220,7 @@ func TestNewRecordsOvertakeEveryPartOfAFirstSync(t *testing.T) {
 	l.assertConverges(t)
 }
 
-func TestAnEarlierReleaseGetsNoPreviewsOfRecentRecords(t *testing.T) {
+func TestPreviewsOfRecentRecordsAreSentOnlyOnRequest(t *testing.T) {
 	l, laptop, node := newBacklog(t)
 	node.onMessage = func(m session.Message) {
 		if hello, isHello := m.(*session.Hello); isHello {

@@ -48,21 +48,21 @@ func (l *simulatedLink) forbidConfidential(t *testing.T) {
 
 func TestASnapshotSendsNothingThatWasErasedMeanwhile(t *testing.T) {
 	for name, c := range map[string]struct {
-		erase                         func(*side, *testing.T)
-		isFirstSync, isEarlierRelease bool
-		afterRows                     int
+		erase                       func(*side, *testing.T)
+		isFirstSync, refusesRenewal bool
+		afterRows                   int
 	}{
 		"a restriction among the records": {(*side).restrictNote, true, false, 30},
 		"an erasure before the first row": {(*side).eraseTitle, true, false, 0},
 		"an erasure in the history":       {(*side).eraseTitle, true, false, 130},
 		"a catch-up":                      {(*side).restrictNote, false, false, 30},
-		"an earlier release's first sync": {(*side).eraseTitle, true, true, 30},
-		"an earlier release's catch-up":   {(*side).restrictNote, false, true, 30},
+		"a first sync without renewals":   {(*side).eraseTitle, true, true, 30},
+		"a catch-up without renewals":     {(*side).restrictNote, false, true, 30},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l, laptop, node := beginConfidentialSnapshot(t, c.isFirstSync)
 			node.onMessage = func(m session.Message) {
-				if hello, isHello := m.(*session.Hello); isHello && c.isEarlierRelease {
+				if hello, isHello := m.(*session.Hello); isHello && c.refusesRenewal {
 					hello.AcceptsRenewal, hello.AcceptsPreviews = false, false
 				}
 			}
@@ -80,7 +80,7 @@ func TestASnapshotSendsNothingThatWasErasedMeanwhile(t *testing.T) {
 			if c.isFirstSync && !reflect.DeepEqual(laptop.committedRows(t), rows) {
 				t.Error("the rows differ")
 			}
-			if !c.isEarlierRelease && l.snapshotRows > len(rows) {
+			if !c.refusesRenewal && l.snapshotRows > len(rows) {
 				t.Errorf("%d rows were sent for a snapshot of %d", l.snapshotRows, len(rows))
 			}
 		})

@@ -43,7 +43,7 @@ type simulatedLink struct {
 
 type linkDevice struct {
 	*side
-	isUnpaced bool // as releases before 0.4.0
+	isUnpaced bool // as a baseline for measurements
 	isMetered bool
 	flushedAt time.Duration // when the disk has stored all chunks
 	urgent    []record.Hash
@@ -203,10 +203,6 @@ func (l *simulatedLink) run(limit time.Duration, isDone func() bool) time.Durati
 			l.blobBytes += len(m.Bytes)
 		case *session.Snapshot:
 			l.snapshotRows += len(m.Chunk.Rows)
-		case *session.BlobWant:
-			if m.Cancel && next.to.device.isUnpaced {
-				l.t.Fatal("an earlier release would take a cancellation for a second request")
-			}
 		}
 		if next.to.device.onMessage != nil {
 			next.to.device.onMessage(m)

@@ -131,8 +131,8 @@ func (s *Session) offerSnapshot(state *spaceState) (*SnapshotOffer, error) {
 	return offer, err
 }
 
-// renewSnapshot returns the offer of a current snapshot in place of one that holds erased data. An earlier release would ignore that offer,
-// so its session ends instead. No answer to an earlier offer may be outstanding.
+// renewSnapshot returns the offer of a current snapshot in place of one that holds erased data. A node or a bundle's reader takes no such
+// offer, so its session ends instead. No answer to an earlier offer may be outstanding.
 func (s *Session) renewSnapshot(ctx context.Context, state *spaceState) (Message, error) {
 	if !s.peer.AcceptsRenewal {
 		s.mustReconnect = true

@@ -119,7 +119,7 @@ func TestCatchingUpAcrossAnErasureCostsWhatWasMissed(t *testing.T) {
 
 func TestAllRowsAreSentWithoutAUsableSketch(t *testing.T) {
 	for name, intercept := range map[string]func(session.Message){
-		"either side is an earlier release": func(m session.Message) {
+		"no sketch is asked for": func(m session.Message) {
 			if offer, ok := m.(*session.SnapshotOffer); ok {
 				offer.SketchCells = 0
 			}

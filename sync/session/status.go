@@ -62,7 +62,7 @@ func (s *Session) updateStatus(tails map[record.Space][]store.Tail) {
 		Delivered: s.sentCount - uint64(len(s.inFlight)), NoLeader: s.cfg.Trusted && s.peer.NoLeader,
 		Uploading: len(s.uploads) > 0 || s.blobWindow.inFlight > 0, Downloading: len(s.downloads) > 0,
 	}
-	status.Congested = status.Downloading && (!s.peer.PacesBlobs || s.wasChunkLate)
+	status.Congested = status.Downloading && s.wasChunkLate
 	for _, space := range s.cfg.Spaces {
 		mine := s.replica.Frontier(space)
 		st := s.shared[space]

@@ -11,8 +11,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/enrol"
@@ -25,10 +23,9 @@ import (
 type admission struct {
 	spare, admitter *device // nil until then
 	trust           *enrol.Trust
-	certificate     []byte                   // the spare laptop's provisional one
-	leaderless      bool                     // no node decides anything
-	withdrawn       bool                     // the leaders know that the admitting laptop is no longer authorised
-	earlier         map[record.DeviceID]bool // devices of a release that knows no provisional certificates
+	certificate     []byte // the spare laptop's provisional one
+	leaderless      bool   // no node decides anything
+	withdrawn       bool   // the leaders know that the admitting laptop is no longer authorised
 }
 
 // The action of the edit that creates a spare laptop's record, and the field that holds its certificate.
@@ -54,8 +51,8 @@ func (w *world) isRecordedOn(r record.Reader) bool {
 	return err == nil && s != nil && s.Kind == deviceKind
 }
 
-// admitSpare suspends all leaders for some steps, and lets a random desktop admit a new one that knows only that desktop. Some other
-// devices run an earlier release. The admission may be lost, refused, revoked or recorded twice.
+// admitSpare suspends all leaders for some steps, and lets a random desktop admit a new one that knows only that desktop. The admission
+// may be lost, refused, revoked or recorded twice.
 func (w *world) admitSpare() error {
 	by := pick(w, w.desktops())
 	if by.disk.limitedSpace > 0 || w.revocation.device != nil && w.revocation.device.ID() == by.ID() {
@@ -66,10 +63,7 @@ func (w *world) admitSpare() error {
 	}
 	spare := w.devices[len(w.devices)-1]
 	spare.roster = memory.NewRoster(spare.PublicKey(), by.PublicKey())
-	w.admission = admission{spare: spare, admitter: by, leaderless: true, earlier: map[record.DeviceID]bool{}}
-	for _, d := range w.devices {
-		w.admission.earlier[d.ID()] = w.chance(25) && !w.involvesSpare(d)
-	}
+	w.admission = admission{spare: spare, admitter: by, leaderless: true}
 	method := pick(w, []enrol.GrantMethod{enrol.AuthorisedDevice, enrol.WithRecoveryKey})
 	w.tally["spare: "+string(method)]++
 	w.tracef("the leader is lost, and %s admits %s (%s)", by.name, spare.name, method)
@@ -168,17 +162,6 @@ func (w *world) saveAdmission(on *device) error {
 	})
 }
 
-// endOutageAndUpgradeNodes prepares the simulation's final phase, in which all devices converge: leaders decide edits again, and all nodes
-// accept provisional certificates. Desktops keep their release.
-func (w *world) endOutageAndUpgradeNodes() {
-	w.admission.leaderless = false
-	for _, d := range w.devices {
-		if d.node {
-			delete(w.admission.earlier, d.ID())
-		}
-	}
-}
-
 // registrationRound is the round of healing after which the spare laptop asks the leader to exchange its certificate.
 const registrationRound = 3
 
@@ -193,18 +176,6 @@ func (w *world) registerIfMissing(leader *device, round int) error {
 		return err
 	}
 	return w.saveAdmission(leader)
-}
-
-// mayConnect reports whether two simulated devices may sync. The spare laptop and a device of an earlier release may not, which is counted
-// in the run's statistics, until the spare laptop holds its committed admission.
-func (w *world) mayConnect(x, y *device) bool {
-	for _, pair := range [][2]*device{{x, y}, {y, x}} {
-		if w.isSpare(pair[0].ID()) && w.admission.earlier[pair[1].ID()] && !w.isRecordedOn(pair[0].store) {
-			w.tally["spare: refused by an earlier release"]++
-			return false
-		}
-	}
-	return true
 }
 
 // tallyDelivery updates the run's statistics for a message delivered while there is no leader. It counts the data that the spare laptop
@@ -248,15 +219,11 @@ func (r admissionRoster) Introduce(id record.DeviceID) (session.Device, bool) {
 }
 
 // Admit adds a device that a peer introduces to the simulated device's roster. For the spare laptop it first verifies the provisional
-// certificate, which a device of an earlier release refuses.
+// certificate.
 func (r admissionRoster) Admit(ctx context.Context, introduced session.Device) error {
 	id := record.DeviceOf(introduced.Key)
 	if !r.isSpare(id) {
 		return r.of.roster.Admit(ctx, introduced)
-	}
-	if r.admission.earlier[r.of.ID()] {
-		r.tally["spare: refused by an earlier release"]++
-		return fault.New(enrol.NotEnrolled, "sim.Admit", i18n.Verbatim("The certificate was not issued by this cluster."))
 	}
 	if _, err := r.admission.trust.Verify(introduced.Certificate); err != nil {
 		return err
@@ -268,8 +235,7 @@ func (r admissionRoster) Admit(ctx context.Context, introduced session.Device) e
 // admissionDecider adds the rules for a spare laptop to a node's decider.
 type admissionDecider struct {
 	decider
-	world  *world
-	leader *device
+	world *world
 }
 
 // Ready reports whether the simulated leader can decide an edit yet. Beyond the usual conditions, the spare laptop's edits wait until its
@@ -279,7 +245,7 @@ func (d admissionDecider) Ready(committed record.Reader, edit *record.Edit) bool
 }
 
 // Decide decides an edit as the simulated leader. A second admission of the spare laptop is committed without effect, and one that
-// enrol.CheckAdmission refuses creates it as revoked, unless the leader runs an earlier release. Other edits go to the usual decider.
+// enrol.CheckAdmission refuses creates it as revoked. Other edits go to the usual decider.
 func (d admissionDecider) Decide(
 	ctx context.Context, committed record.Reader, edit *record.Edit, received clock.Stamp,
 ) (*record.Outcome, map[record.ID]*record.State, error) {
@@ -304,10 +270,6 @@ func (d admissionDecider) Decide(
 	}
 	// The true time is used, because real devices do not connect to a leader whose clock is years wrong.
 	refused := enrol.CheckAdmission(spare, facts, a.now) != nil
-	if a.admission.earlier[d.leader.ID()] {
-		a.tally["spare: decided by an earlier release"]++
-		refused, a.admission.withdrawn = false, false
-	}
 	return record.Evaluate(committed, admissionRules{refused: refused}, d.kinds, edit, received)
 }
 

@@ -29,7 +29,7 @@ func (w *world) heal() error {
 	if err := w.finishUpgrades(); err != nil {
 		return err
 	}
-	w.endOutageAndUpgradeNodes()
+	w.admission.leaderless = false
 	leader := w.finalLeader()
 	for n := range maxHealRounds {
 		if n == maxHealRounds/2 {

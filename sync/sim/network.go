@@ -50,7 +50,7 @@ func (w *world) areLinked(a, b *device) bool {
 }
 
 // connect starts a session between two devices and sends their Hellos. If one knows that the other is revoked, it starts none and
-// carries out a requested wipe instead. Nor does it start one if a device of an earlier release refuses the spare laptop.
+// carries out a requested wipe instead.
 func (w *world) connect(a, b *device) error {
 	if refused, err := w.isEitherRevoked(a, b); err != nil || refused {
 		w.tally["refused an outcast"] += btoi(refused)
@@ -58,9 +58,6 @@ func (w *world) connect(a, b *device) error {
 			return err
 		}
 		return w.wipeIfRequested(a, b)
-	}
-	if !w.mayConnect(a, b) {
-		return nil
 	}
 	w.tracef("%s and %s connect", a.name, b.name)
 	var common []record.Space

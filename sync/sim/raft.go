@@ -121,7 +121,7 @@ func (w *world) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, er
 	if w.admission.leaderless {
 		return false, nil
 	}
-	evaluator := admissionDecider{decider{n.kinds(), n.upgraded, w.mover, n.store}, w, n}
+	evaluator := admissionDecider{decider{n.kinds(), n.upgraded, w.mover, n.store}, w}
 	planner := node.Planner{Decider: evaluator}
 	plan, err := planner.Plan(w.ctx, node.PlanInput{
 		Frontier: a.frontier, Generation: n.activeIn.generation, Now: clock.At(w.now.Add(n.skew)), Committed: a, Sequence: a.sequence,

@@ -87,7 +87,6 @@ var expectedRareEvents = []string{
 	"spare: recovery_key",
 	"spare: received without a leader",
 	"spare: handed on an edit without a leader",
-	"spare: refused by an earlier release",
 	"spare: edit applied",
 	"spare: revoked before its commit",
 	"spare: recorded as revoked",

@@ -12,7 +12,7 @@ import (
 )
 
 // inviteAddresses returns where a device of a role can redeem this device's invites. An invite cannot get new fields, so the gateway's
-// URL is its last address, which earlier releases skip as malformed. A node needs the direct port for Raft, and so gets no URL.
+// URL is its last address. A node needs the direct port for Raft, and so gets no URL.
 func (s *Service) inviteAddresses(role enrol.Role) []string {
 	addresses := s.Addresses()
 	if s.ownGateway() == "" || role == enrol.Node {

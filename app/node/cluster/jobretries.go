@@ -7,7 +7,6 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site/presence"
 	"holdfast/sync/session"
 )
 
@@ -15,7 +14,6 @@ import (
 func (s *Service) RequestRetry(person, node record.ID, job string) {
 	s.syncer.Broadcast(session.Ephemeral{
 		Space: record.Organisation, Record: node, Device: s.device.ID(), Number: s.presence.number.Add(1), Person: person, RetryJob: job,
-		Signal: uint64(presence.Left), // earlier releases take the message for presence
 	})
 }
 

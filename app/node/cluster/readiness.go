@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site/presence"
 	"holdfast/sync/session"
 )
 
@@ -51,10 +50,7 @@ func (s *Service) RequestReadiness() {
 	s.syncer.Broadcast(message)
 }
 
-// readinessMessage returns a message that is harmless to earlier releases, which take it for presence.
+// readinessMessage returns a new message of this device, without content.
 func (s *Service) readinessMessage() session.Ephemeral {
-	return session.Ephemeral{
-		Space: record.Organisation, Device: s.device.ID(), Number: s.presence.number.Add(1),
-		Signal: uint64(presence.Left), Person: s.presence.personOf(s.device.ID()),
-	}
+	return session.Ephemeral{Space: record.Organisation, Device: s.device.ID(), Number: s.presence.number.Add(1)}
 }

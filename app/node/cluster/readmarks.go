@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/core/wakeup"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/site/presence"
 	"holdfast/backend/site/readmarks"
 	"holdfast/sync/enrol"
 	"holdfast/sync/session"
@@ -131,6 +130,5 @@ func (x *markExchange) send(peer *markPeer, message markMessage) {
 	encoded, _ := json.Marshal(message) // Every mark has been stored as JSON.
 	s.syncer.SendTo(peer.Device, session.Ephemeral{
 		Space: record.Organisation, Device: s.device.ID(), Number: s.presence.number.Add(1), Marks: string(encoded),
-		Signal: uint64(presence.Left), Person: s.presence.personOf(s.device.ID()), // Earlier releases take the question for presence.
 	})
 }

@@ -153,8 +153,8 @@ func (r *Report) nodeChecks(node *Node) []Check {
 	return checks
 }
 
-// reachabilityCheck takes the leader's word, which also covers nodes of releases that send no samples. Without a leader, a silent node
-// fails only if another reports the loss of the quorum, because a laptop that has just connected has not heard from every node yet.
+// reachabilityCheck takes the leader's word. Without a leader, a silent node fails only if another reports the loss of the quorum,
+// because a laptop that has just connected has not heard from every node yet.
 func (r *Report) reachabilityCheck(node *Node) Check {
 	if r.Leader != nil {
 		if isReachable, isMember := r.Leader.Reachable[node.ID]; isMember {

@@ -34,7 +34,7 @@ func TestWhichChecksRaiseAlerts(t *testing.T) {
 		{"a dead node's old values do not count", "reachable c", func(a, _, c *Node) { a.Reachable["c"], c.Disk.Free = false, 0 }},
 		{"no quorum", "reachable a, quorum b, reachable c", func(a, b, c *Node) { a.At, b.HasQuorum, c.At = earlier, false, earlier }},
 		{"a laptop has heard one node since it woke", "", func(a, _, c *Node) { a.At, c.At = earlier, earlier }},
-		{"a node of an earlier release makes the backups", "", func(_, _, c *Node) { c.Observation = Observation{} }},
+		{"a node that has not reported makes the backups", "", func(_, _, c *Node) { c.Observation = Observation{} }},
 		{"busy", "", func(_, b, _ *Node) { b.Lag, b.Unsynced = Backlog{900, Interval}, Backlog{900, time.Minute} }},
 		{"behind", "replication b, replication c", func(_, b, c *Node) { b.Lag.Age, c.Lag.Count = time.Minute, 10_000 }},
 		{"stuck", "mail, unsynced a", func(a, _, _ *Node) { a.Mail.Age, a.Unsynced.Age = time.Hour, 15*time.Minute }},
