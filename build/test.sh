@@ -38,7 +38,7 @@ lint          20 compute  go vet and staticcheck, without and with the window
 simulation    15 compute  many replicas in a seeded simulation: 200 seeds, and two injected faults that they must find
 cross         15 compute  the program type-checks for Windows, with and without its window, and for macOS
 desktop       12 compute  the program with its window builds, and the window's own tests
-old-releases  12 compute  the released programs build, so that the scenarios can run them beside this version
+old-releases  12 compute  the latest release builds, so that the scenarios can run it beside this version
 released      15 compute  data of released programs still opens, and scripts written for them still work (../shared/released)
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
 specimen       8 compute  the program builds with the example area, which the journeys use

@@ -44,8 +44,7 @@ approval:
 // sender and may admit spare laptops.
 type outageDrill struct {
 	*cluster
-	released []*device // one desktop of each earlier release
-	spare    *device
+	spare *device
 	// providers has one stand-in for each type of channel. lateChat gets major incident updates, but fails until the nodes are back.
 	providers map[channel.Type]*channelstest.StandIn
 	lateChat  *channelstest.StandIn
@@ -58,17 +57,15 @@ type outageDrill struct {
 func TestTheTeamWorksWithAllNodesDown(t *testing.T) {
 	t.Parallel()
 	o := &outageDrill{cluster: startCluster(t)}
-	o.joinReleasedDesktops(t)
 	o.createRecords(t)
 	o.createChannels(t)
 	o.authoriseAdmission(t)
-	awaitConverged(t, append(o.allDevices(), o.released...)...)
+	awaitConverged(t, o.allDevices()...)
 
 	o.killNodes(t)
 	o.checkFirstPage(t)
 	o.checkApproval(t)
 	o.checkSpareLaptop(t)
-	o.checkReleasedDesktops(t)
 	o.checkUpdate(t)
 	escalated := o.awaitEscalation(t)
 
@@ -77,18 +74,6 @@ func TestTheTeamWorksWithAllNodesDown(t *testing.T) {
 	}
 	o.checkOneTimeline(t)
 	o.checkNothingRepeated(t, escalated)
-}
-
-func (o *outageDrill) joinReleasedDesktops(t *testing.T) {
-	for commit := range releaseBuilds {
-		d := newDesktop(commit, filepath.Join(t.TempDir(), "data"))
-		if d.program = releasedProgram(t, commit); d.program == "" {
-			continue
-		}
-		d.run(t, "join", "--data", d.folder, o.nodes[0].invite(t, "desktop"), "--person", "User of "+commit, "--device", commit)
-		d.start(t)
-		o.released = append(o.released, d)
-	}
 }
 
 // createRecords creates the rota, a request form that Ada approves, and a continuity plan with one step.
@@ -249,17 +234,6 @@ func (o *outageDrill) eventOn(t *testing.T, d *device) continuityservice.EventVi
 	return get[continuityservice.EventView](t, d, "/continuity/events/"+o.event)
 }
 
-// checkReleasedDesktops checks that the earlier releases still exchange edits with the laptops, beside edits that they do not know.
-func (o *outageDrill) checkReleasedDesktops(t *testing.T) {
-	for _, old := range o.released {
-		await(t, old.name+" shows the incident", syncTimeout, func() bool { return old.hasRecord(o.incident) })
-		old.addComment(t, o.incident, "note", "Seen on "+old.name)
-		await(t, "B shows the note from "+old.name, syncTimeout, func() bool {
-			return slices.Contains(commentsOn(new(o.b.ticket(t, o.incident)), "note"), "Seen on "+old.name)
-		})
-	}
-}
-
 // checkUpdate publishes an update of another, major incident, which the emergency sender posts to the chat.
 func (o *outageDrill) checkUpdate(t *testing.T) {
 	var major site.RecordView
@@ -298,7 +272,7 @@ func (o *outageDrill) checkOneTimeline(t *testing.T) {
 	if len(paged) != 2 || !strings.HasPrefix(paged[0], "Blaise Pascal") || !strings.HasPrefix(paged[1], "Ada Lovelace") {
 		t.Errorf("the recorded pages are %q", paged)
 	}
-	everyone := slices.Concat(o.allDevices(), o.released, []*device{o.spare})
+	everyone := append(o.allDevices(), o.spare)
 	awaitConverged(t, everyone...)
 
 	if view := o.b.ticket(t, o.request); view.Status.Key != "approved" || view.Approval.Provisional || len(view.Parked) > 0 {

@@ -34,9 +34,7 @@ func startNodes(t *testing.T, program string) *cluster {
 		node.args = []string{"node", "--listen", porttest.Reserve(t)}
 		if i == 0 {
 			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
-			if !node.runsRelease(firstRelease, secondRelease) { // These start with that calendar anyway and have no flag for it.
-				node.args = append(node.args, "--berlin-calendar")
-			}
+			node.args = append(node.args, "--berlin-calendar")
 		} else {
 			node.args = append(node.args, "--join", c.nodes[0].inviteOverAPI(t, "node"))
 		}
@@ -63,6 +61,14 @@ func startCluster(t *testing.T) *cluster {
 func (d *device) invite(t *testing.T, role string, more ...string) string {
 	t.Helper()
 	return mustRunJSON[operations.Invite](t, append([]string{"invite", "--data", d.folder, "--role", role}, more...)...).Text
+}
+
+// inviteOverAPI creates an invite through the API, because the command needs a running program of its own version.
+func (d *device) inviteOverAPI(t *testing.T, role string) string {
+	t.Helper()
+	var invite operations.Invite
+	d.call(t, http.MethodPost, "/sync/invites", map[string]any{"role": role, "hours": 1}, &invite)
+	return invite.Text
 }
 
 // join adds a desktop to the cluster and starts it.

@@ -30,7 +30,6 @@ func TestMain(m *testing.M) {
 func runTests(m *testing.M) int {
 	flag.Parse()
 	if !testtier.IsExtended() {
-		clear(releaseBuilds)                    // building them would take longer than the scenarios
 		_ = flag.Set("test.run", mainScenarios) // any text is a valid value
 	}
 	outer := os.Environ() // The processes of -processes make their own temporary folders, whose paths must stay short.

@@ -4,12 +4,14 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"path"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/porttest"
 	accessservice "holdfast/backend/itsm/access/service"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site/phone"
@@ -51,12 +53,20 @@ func pairPhone(t *testing.T, admin, node *device, address string) *device {
 	return phone
 }
 
-// checkReceivesPhoneEdits sends a phone's offline work late, out of order and twice. The old desktop must show each note once and in the
-// order of writing, and the phone's status beside its own edit.
-func checkReceivesPhoneEdits(t *testing.T, handset, node, current, old *device) {
-	t.Helper()
-	ticket := current.create(t, map[string]any{"title": "Dock is dead", "assignee": current.person}).ID
-	awaitConverged(t, node, current, old)
+// A phone's offline work arrives late, out of order and twice. The desktops must show each note once and in the order of writing, and the
+// phone's status beside a desktop's edit.
+func TestAPhonesEditsArriveOnceAndInOrder(t *testing.T) {
+	t.Parallel()
+	node, gateway := &device{name: "N", folder: filepath.Join(t.TempDir(), "data")}, porttest.Reserve(t)
+	node.args = []string{
+		"node", "--listen", porttest.Reserve(t), "--gateway", gateway, "--bootstrap", "--cluster", "Works", "--site", siteCode,
+	}
+	node.start(t)
+	c := &cluster{nodes: []*device{node}}
+	admin, other := c.join(t, "A", "Ada Lovelace"), c.join(t, "B", "Blaise Pascal")
+	handset := pairPhone(t, admin, node, gateway)
+	ticket := admin.create(t, map[string]any{"title": "Dock is dead", "assignee": admin.person}).ID
+	awaitConverged(t, node, admin, other)
 	at := time.Now()
 	queue := func(name string, input any) (send func()) {
 		at = at.Add(time.Millisecond)
@@ -68,18 +78,18 @@ func checkReceivesPhoneEdits(t *testing.T, handset, node, current, old *device) 
 			})
 		}
 	}
-	status := fieldOf(t, new(current.ticket(t, ticket).RecordView), "status")
+	status := fieldOf(t, new(admin.ticket(t, ticket).RecordView), "status")
 	first := queue("note", ticketservice.PhoneCommentInput{Text: "On site"})
 	second := queue("note", ticketservice.PhoneCommentInput{Text: "Replaced the dock"})
 	start := queue("transition", phone.PhoneTransitionInput{From: status.Value.(string), To: "in_progress", Seen: status.Seen})
-	old.set(t, ticket, "location", "Building 2")
-	awaitConverged(t, node, current, old)
+	other.set(t, ticket, "location", "Building 2")
+	awaitConverged(t, node, admin, other)
 	for _, send := range []func(){second, first, start, first, second, start} {
 		send()
 	}
-	awaitConverged(t, node, current, old)
+	awaitConverged(t, node, admin, other)
 
-	for _, d := range []*device{current, old} {
+	for _, d := range []*device{admin, other} {
 		view := d.ticket(t, ticket)
 		var notes []string
 		for _, entry := range view.Conversation {

@@ -7,38 +7,28 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"sync"
 	"testing"
 
 	"holdfast/backend/core/testtier"
 )
 
-// The commits of the releases that may run alongside newer versions.
+// The commit of the only release that runs alongside this version, and the version that it reports.
 const (
-	firstRelease  = "00eee5a"
-	secondRelease = "95f1380a"
-	latestRelease = "9839c04b"
+	latestRelease = "6fe17941"
+	latestVersion = "0.4.0"
 )
-
-// latestVersion is the version that latestRelease reports. Without it, other devices would take it for the first release.
-const latestVersion = "0.3.0"
 
 var errNotInClone = errors.New("its commit is not in this clone")
 
-// releaseBuilds builds each release once for all tests.
-var releaseBuilds = map[string]func() (string, error){
-	firstRelease:  sync.OnceValues(func() (string, error) { return buildRelease(firstRelease) }),
-	secondRelease: sync.OnceValues(func() (string, error) { return buildRelease(secondRelease) }),
-	latestRelease: sync.OnceValues(func() (string, error) { return buildRelease(latestRelease) }),
-}
+var buildReleaseOnce = sync.OnceValues(func() (string, error) { return buildRelease(latestRelease) })
 
-// TestReleasesBuild lets build/test.sh compile the releases before the scenarios, which must not share the machine with a compiler.
-func TestReleasesBuild(t *testing.T) { forEachRelease(t, func(*testing.T, string) {}) }
+// TestReleasesBuild lets build/test.sh compile the release before the scenarios, which must not share the machine with a compiler.
+func TestReleasesBuild(t *testing.T) { releasedProgram(t) }
 
 // buildRelease builds a commit of the repository's history into build/bin, unless it is there already.
 func buildRelease(commit string) (program string, err error) {
-	if program, err = filepath.Abs(filepath.Join(moduleRoot, "build", "bin", releaseFileName(commit))); err != nil {
+	if program, err = filepath.Abs(filepath.Join(moduleRoot, "build", "bin", "holdfast-"+commit+".exe")); err != nil {
 		return "", err
 	}
 	if _, err := os.Stat(program); err == nil {
@@ -60,7 +50,10 @@ func buildRelease(commit string) (program string, err error) {
 	if out, err := exec.Command("tar", "-xf", archive, "-C", folder).CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%w: %s", err, out)
 	}
-	build := exec.Command("go", slices.Concat([]string{"build"}, releaseBuildFlags(commit), []string{"-o", program + ".part", "."})...)
+	// Without optimisation, the release compiles faster. Its libraries come from the build cache.
+	build := exec.Command(
+		"go", "build", "-gcflags=holdfast/...=-N -l -dwarf=false", "-ldflags=-s -w -X main.version="+latestVersion, "-o", program+".part", ".",
+	)
 	build.Dir = folder
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
@@ -69,42 +62,14 @@ func buildRelease(commit string) (program string, err error) {
 	return program, os.Rename(program+".part", program)
 }
 
-// releaseBuildFlags turns off optimisation, without which a release compiles faster. Its libraries come from the build cache.
-func releaseBuildFlags(commit string) []string {
-	link := "-ldflags=-s -w"
-	if commit == latestRelease {
-		link += " -X main.version=" + latestVersion
-	}
-	return []string{"-gcflags=holdfast/...=-N -l -dwarf=false", link}
-}
-
-// runsRelease reports whether a device runs one of the releases.
-func (d *device) runsRelease(commits ...string) bool {
-	return slices.ContainsFunc(commits, func(commit string) bool { return filepath.Base(d.program) == releaseFileName(commit) })
-}
-
-func releaseFileName(commit string) string { return "holdfast-" + commit + ".exe" }
-
-// releasedProgram returns the program of a release, or "" in a shallow clone that lacks its commit.
-func releasedProgram(t *testing.T, commit string) string {
+// releasedProgram returns the program of the latest release, or "" in a shallow clone that lacks its commit.
+func releasedProgram(t *testing.T) string {
 	t.Helper()
-	program, err := releaseBuilds[commit]()
+	program, err := buildReleaseOnce()
 	if errors.Is(err, errNotInClone) {
-		testtier.ReportNotChecked(t, fmt.Sprintf("release %s beside this version: %v", commit, err))
+		testtier.ReportNotChecked(t, fmt.Sprintf("release %s beside this version: %v", latestRelease, err))
 	} else if err != nil {
-		t.Fatalf("release %s does not build: %v", commit, err)
+		t.Fatalf("release %s does not build: %v", latestRelease, err)
 	}
 	return program
-}
-
-func forEachRelease(t *testing.T, test func(t *testing.T, program string)) {
-	t.Parallel()
-	for commit := range releaseBuilds {
-		t.Run(commit, func(t *testing.T) {
-			t.Parallel()
-			if program := releasedProgram(t, commit); program != "" {
-				test(t, program)
-			}
-		})
-	}
 }

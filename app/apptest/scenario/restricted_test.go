@@ -18,7 +18,7 @@ type restrictedSite struct {
 	*cluster
 	team      string
 	outsider  *device
-	outsiders []*device // the outsider and, if they can be built, desktops of the last two releases
+	outsiders []*device // the outsider and, if it can be built, a desktop of the latest release
 }
 
 // TestRestrictedRecordsStayWithTheirTeam plants a marker in a restricted ticket's title, note and file, and looks for it on every disk.
@@ -27,12 +27,10 @@ func TestRestrictedRecordsStayWithTheirTeam(t *testing.T) {
 	s := &restrictedSite{cluster: startSingleNodeCluster(t)}
 	s.outsider = s.join(t, "C", "Carl Gauss")
 	s.outsiders = []*device{s.outsider}
-	for _, commit := range []string{secondRelease, latestRelease} {
-		old := newDesktop(commit, filepath.Join(t.TempDir(), "data"))
-		if old.program = releasedProgram(t, commit); old.program == "" {
-			continue
-		}
-		old.run(t, "join", "--data", old.folder, s.nodes[0].invite(t, "desktop"), "--person", "User of "+commit, "--device", commit)
+	if program := releasedProgram(t); program != "" {
+		old := newDesktop("D", filepath.Join(t.TempDir(), "data"))
+		old.program = program
+		old.run(t, "join", "--data", old.folder, s.nodes[0].invite(t, "desktop"), "--person", "Denis Papin", "--device", "Desktop D")
 		old.start(t)
 		s.outsiders = append(s.outsiders, old)
 	}
@@ -140,8 +138,8 @@ func (s *restrictedSite) restrictAnExistingTicket(t *testing.T) {
 	await(t, "the member keeps the file", syncTimeout, func() bool { return s.b.hasFile(id) })
 }
 
-// upgradeAnAuthorWhoWasAway restricts a ticket while its author's desktop of an earlier release is offline. That release keeps its user's
-// own edits, so they must be erased when it is upgraded.
+// upgradeAnAuthorWhoWasAway restricts a ticket while its author's desktop of the latest release is offline. Nothing of its user's
+// own edits may be left once it is upgraded.
 func (s *restrictedSite) upgradeAnAuthorWhoWasAway(t *testing.T, old *device) {
 	t.Helper()
 	id := old.create(t, map[string]any{"title": "Grievance of " + foldertest.Marker}).ID

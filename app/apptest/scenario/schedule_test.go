@@ -32,7 +32,6 @@ var longScenarios = []string{
 	"TestDesktopsThatMovedFindEachOther",
 	"TestKilledWhileMailComesIn",
 	"TestKilledWhileMailComesInThroughGraph",
-	"TestAReleasedDesktopSyncsWithThisVersion",
 	"TestStorm",
 	"TestAMovedNodeReportsItsExpectedAddress",
 	"TestThreeRestoredNodesRecoverLaterCommits",
@@ -65,10 +64,8 @@ func runInOwnProcesses(count int, environment []string) int {
 		fmt.Fprintln(os.Stderr, "the scenarios cannot be listed:", err)
 		return 1
 	}
-	// The processes must not build a release at the same time. The scenarios that need one report any error.
-	for _, build := range releaseBuilds {
-		_, _ = build()
-	}
+	// The processes must not build the release at the same time. The scenarios that need it report any error.
+	_, _ = buildReleaseOnce()
 	var failed atomic.Bool
 	if at := slices.Index(names, soloScenario); at >= 0 {
 		failed.Store(!runScenario(soloScenario, environment))

@@ -30,10 +30,10 @@ func (d *device) restartWith(t *testing.T, program string) {
 	d.start(t)
 }
 
-// This follows the manual's page on upgrades, starting from the first release.
+// This follows the manual's page on upgrades, starting from the latest release.
 func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	t.Parallel()
-	old := releasedProgram(t, firstRelease)
+	old := releasedProgram(t)
 	if old == "" {
 		return
 	}
@@ -41,11 +41,6 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	a.program, b.program = old, old
 	a.run(t, "init", "--data", a.folder, "--site", siteCode, "--name", "Lyon", "--person", "Ada Lovelace", "--device", "A")
 	a.start(t)
-	if end := runHoldfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(
-		end.stderr, "An older version of Holdfast is still running",
-	) {
-		t.Errorf("a new command says to the old program: %s", end.stderr)
-	}
 	b.run(t, "join", "--data", b.folder, a.inviteOverAPI(t, "desktop"), "--person", "Blaise Pascal", "--device", "B")
 	b.start(t)
 	var tickets []string
@@ -66,9 +61,10 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 
 	a.restartWith(t, "")
 	bothWork("with mixed versions")
-	if got := versionsOn(t, a); got["A"] != release || got["B"] != "" {
-		t.Errorf("after the first upgrade the versions are %v", got)
-	}
+	await(t, "A shows both versions", syncTimeout, func() bool {
+		versions := versionsOn(t, a)
+		return versions["A"] == release && strings.HasPrefix(versions["B"], latestVersion)
+	})
 	b.restartWith(t, "")
 	bothWork("after both upgrades")
 	await(t, "each shows the other's version", syncTimeout, func() bool {
@@ -84,7 +80,7 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	if said := expectFailure(t, "conflict", "rollback", "--data", b.folder); !strings.Contains(said, "1 edit is not synced yet") {
 		t.Errorf("with a change that waits the rollback says %q", said)
 	}
-	if said := mustRun(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "rolled back to Holdfast 0.1.0") {
+	if said := mustRun(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "rolled back to Holdfast "+latestVersion) {
 		t.Errorf("the rollback says %q", said)
 	}
 	aside, _ := filepath.Glob(filepath.Join(b.folder, "rolled-back-*"))
@@ -98,7 +94,7 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	b.start(t)
 	b.resume(t)
 	bothWork("after a rollback")
-	await(t, "A shows that B went back", syncTimeout, func() bool { return versionsOn(t, a)["B"] == "" })
+	await(t, "A shows that B went back", syncTimeout, func() bool { return strings.HasPrefix(versionsOn(t, a)["B"], latestVersion) })
 
 	a.restartWith(t, old)
 	bothWork("with the old program on the new data")

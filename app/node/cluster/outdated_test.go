@@ -18,6 +18,7 @@ import (
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
+	"holdfast/backend/site/operations"
 )
 
 // start opens a data folder as a program that states a version. Its peers judge it by that, as they would the released program.
@@ -38,7 +39,7 @@ func connect(t *testing.T, desktop, node *apptest.App) {
 	t.Helper()
 	desktop.GoOnline(t)
 	invite := waittest.For(t, "an invitation", func() (string, bool) {
-		invite, err := node.Services().Sync.Invite(t.Context(), site.InviteRequest{Role: "desktop", Hours: 1})
+		invite, err := node.Parts().Cluster.Invite(t.Context(), operations.InviteRequest{Role: "desktop", Hours: 1})
 		return invite.Text, err == nil
 	})
 	if _, err := desktop.Join(t.Context(), api.JoinOptions{Invite: invite}); err != nil {
@@ -155,9 +156,9 @@ func TestTheStoredEditsOfOutdatedLaptopsApplyOnceUpgraded(t *testing.T) {
 
 func importBundle(t *testing.T, a *apptest.App, content string) {
 	t.Helper()
-	file := apptest.Post[site.BundleFile](t, a, "/bundles/files", site.BundleFile{Name: "old.bundle", Size: int64(len(content))})
+	file := apptest.Post[operations.BundleFile](t, a, "/bundles/files", operations.BundleFile{Name: "old.bundle", Size: int64(len(content))})
 	apptest.Call[any](t, a, "PUT", "/bundles/files/"+file.ID+"/chunks/0", map[string][]byte{"data": []byte(content)})
-	job := apptest.Post[site.BundleJob](t, a, "/bundles/read", site.ReadBundleRequest{Files: []string{file.ID}})
+	job := apptest.Post[operations.BundleJob](t, a, "/bundles/read", operations.ReadBundleRequest{Files: []string{file.ID}})
 	a.WaitForText(t, "/bundles/jobs/"+job.ID, `"state":"done"`)
 }
 
