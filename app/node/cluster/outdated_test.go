@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/device/datafolder"
@@ -47,6 +49,13 @@ func connect(t *testing.T, desktop, node *apptest.App) {
 	}
 }
 
+// logIncident creates a ticket without waiting for its commit.
+func logIncident(t *testing.T, a *apptest.App) record.ID {
+	t.Helper()
+	body := apptest.CreateBody("title", "Logged offline", "caller", a.Actor().Person.String(), "channel", "phone")
+	return uuid.MustParse(apptest.Post[site.RecordView](t, a, "/records/incident", body).ID)
+}
+
 func awaitRefusal(t *testing.T, old *apptest.App) {
 	t.Helper()
 	old.WaitForText(t, "/sync", `"no_common_protocol"`)
@@ -70,7 +79,7 @@ func TestAnOutdatedLaptopWorksOfflineAndSyncsOnceUpgraded(t *testing.T) {
 	ben.Stop(t)
 	laptop := program.Config{Data: ben.Folder, Wall: ben.Clock.Now}
 	old := start(t, laptop, "0.3.0")
-	ticket := old.ReportIncident(t)
+	ticket := logIncident(t, old)
 	awaitRefusal(t, old)
 	for _, a := range []*apptest.App{ana, cem} {
 		name := waittest.Len(t, "the outdated devices", 1, func() []string { return outdatedOn(t, a) })[0]
@@ -95,7 +104,7 @@ func TestALaptopKeepsItsEditsFromAnOutdatedNode(t *testing.T) {
 	ana.Stop(t)
 	node := program.Config{Data: ana.Folder, Wall: ana.Clock.Now}
 	old := start(t, node, "0.3.0")
-	ticket := ben.ReportIncident(t)
+	ticket := logIncident(t, ben)
 	connect(t, ben, old)
 	waittest.True(t, "the notice", func() bool {
 		notices := apptest.Get[site.SyncStatus](t, ben, "/sync").Notices
@@ -113,7 +122,8 @@ func TestALaptopKeepsItsEditsFromAnOutdatedNode(t *testing.T) {
 	}
 }
 
-// The checks beside the stored data compare its content. This adds that a laptop is refused first, and still loses nothing.
+// The checks beside the stored data compare its content. This adds that a laptop is refused first, and still loses nothing. Only the
+// bundle of 0.3 holds unsynced edits.
 func TestTheStoredEditsOfOutdatedLaptopsApplyOnceUpgraded(t *testing.T) {
 	testtier.Slow(t)
 	for commit, c := range map[string]struct {
@@ -121,7 +131,7 @@ func TestTheStoredEditsOfOutdatedLaptopsApplyOnceUpgraded(t *testing.T) {
 		role                                      program.Role
 		archives                                  []string
 	}{
-		"00eee5a":  {"0.1.0", "node", "desktop", "", "from-ana.bundle", program.Node, []string{"node.tar.gz", "desktop.tar.gz"}},
+		"00eee5a":  {"0.1.0", "node", "desktop", "", "", program.Node, []string{"node.tar.gz", "desktop.tar.gz"}},
 		"95f1380a": {"0.2.0", "site", "laptop", "a passphrase for tests only", "", program.Desktop, []string{"folders.tar.gz"}},
 		"9839c04b": {"0.3.0", "site", "outsider", "", "outsider.bundle", program.Desktop, []string{"folders.tar.gz"}},
 	} {
@@ -130,7 +140,7 @@ func TestTheStoredEditsOfOutdatedLaptopsApplyOnceUpgraded(t *testing.T) {
 			node := start(t, program.Config{Data: filepath.Join(folder, c.node), Role: c.role, Wall: wall}, "0.5.0")
 			laptop := program.Config{Data: filepath.Join(folder, c.laptop), Keys: datafolder.Keys{Passphrase: c.passphrase}, Wall: wall}
 			old := start(t, laptop, c.version)
-			created := append(tentativeRecords(t, old), old.ReportIncident(t))
+			created := append(tentativeRecords(t, old), logIncident(t, old))
 			connect(t, old, node)
 			awaitRefusal(t, old)
 			if len(created) < 3 || slices.ContainsFunc(created, node.Has) {
