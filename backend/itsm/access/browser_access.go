@@ -41,7 +41,10 @@ const (
 func browserAccessFields() []record.Definition {
 	return []record.Definition{
 		{Name: connection.FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-		{Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef, Target: connection.KindDirectory},
+		{
+			Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef,
+			Target: connection.KindDirectory,
+		},
 		{Name: connection.FieldIssuer, Label: "OIDC issuer", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: connection.FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldIdleMinutes, Label: "Idle timeout (minutes)", Rule: record.RuleRegister, Type: record.TypeInteger},

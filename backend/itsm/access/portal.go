@@ -23,7 +23,10 @@ func portalKind() record.Kind {
 		{Name: FieldColour, Label: "Colour", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldDomains, Label: "Company email domains", Rule: record.RuleSet, Type: record.TypeText},
 		{Name: FieldNoLinks, Label: "Disable sign-in by email", Rule: record.RuleRegister, Type: record.TypeFlag},
-		{Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef, Target: connection.KindDirectory},
+		{
+			Name: FieldDirectory, Label: "Directory for sign-in", Rule: record.RuleRegister, Type: record.TypeRef,
+			Target: connection.KindDirectory,
+		},
 		{Name: connection.FieldIssuer, Label: "OIDC issuer", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: connection.FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: connection.FieldSite, Label: "Target site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},

@@ -1,5 +1,5 @@
 // Package staffalert defines the staff alert: one message to many people through the notification channels, and their answers. Everything
-// that was sent or answered is in its record, so any device can continue the work. backend/itsm/integration/pager does the sending.
+// that was sent or answered is in its record, so any device can continue the work. backend/itsm/paging/pager does the sending.
 package staffalert
 
 import (

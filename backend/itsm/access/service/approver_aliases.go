@@ -157,7 +157,8 @@ func isVouchedFor(records *desk.RecordCache, person *record.State) bool {
 	}
 	isUntrusted := func(origin record.Origin) bool {
 		if origin.Author == (record.ID{}) { // without a directory, the person came from an email that anybody may have sent
-			return person.Text(identity.FieldDirectoryID) == "" || slices.ContainsFunc(connectionservice.Connections(records), isUntrustedDirectory)
+			return person.Text(identity.FieldDirectoryID) == "" ||
+				slices.ContainsFunc(connectionservice.Connections(records), isUntrustedDirectory)
 		}
 		return !isOrWasAdministrator(records, origin.Author)
 	}

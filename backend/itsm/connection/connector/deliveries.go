@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/remote"
 )
 
-// DueDeliveries returns the worker's deliveries that are due, oldest first, except those with uncommitted edits, which may already have been
-// sent. Editing the connection makes all waiting ones due.
+// DueDeliveries returns the worker's deliveries that are due, oldest first, except those with uncommitted edits, which may already have
+// been sent. Editing the connection makes all waiting ones due.
 func (w *Worker) DueDeliveries(records *desk.RecordCache) (due []*record.State) {
 	seen := w.runner.Desk.Records()
 	for _, delivery := range records.Find(connection.KindDelivery, connection.WaitingDeliveriesFilter(w.Connection.ID)) {

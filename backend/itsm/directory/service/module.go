@@ -19,7 +19,9 @@ func Module() desk.Module {
 	for _, kind := range connection.DirectoryKinds() {
 		rules[kind] = desk.KindRules{Permission: directoryPermission}
 	}
-	return desk.Module{Kinds: directory.Kinds(), Rules: rules, Guards: []desk.Guard{{Stage: desk.ProtectedFacts, Check: guardMappedDirectory}}}
+	return desk.Module{
+		Kinds: directory.Kinds(), Rules: rules, Guards: []desk.Guard{{Stage: desk.ProtectedFacts, Check: guardMappedDirectory}},
+	}
 }
 
 // Extension returns what the area tells the generic views and operations about its records.

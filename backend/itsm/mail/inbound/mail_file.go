@@ -26,7 +26,7 @@ import (
 )
 
 // A mail file is an email that a person has saved and adds on their own device. It is routed like mail from a mailbox, but saved as that
-// person's edits; see mailfileedits.go.
+// person's edits; see mail_file_edits.go.
 
 // What a mail file has become.
 const (

@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/itsm/ticket/correspondence"
 )
 
-// From can be verified (see mail_evidence.go), but Reply-To and X-Original-From cannot. These therefore name the requester of a new ticket,
+// From can be verified (see evidence.go), but Reply-To and X-Original-From cannot. These therefore name the requester of a new ticket,
 // and never give access to an existing ticket or an agent's rights.
 
 // isAgent reports whether an address belongs to a person who may edit tickets.

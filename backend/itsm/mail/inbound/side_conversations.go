@@ -125,7 +125,8 @@ func (r *mailRouter) header() correspondence.Header {
 // isFromBlindCopy reports whether the mail answers a reply that its sender received only as Bcc. A public answer would reveal them.
 func (r *mailRouter) isFromBlindCopy(t thread) bool {
 	m, _ := mailservice.AddressedMessage(r.records, t.answered)
-	return m != nil && slices.ContainsFunc(append(mailservice.AddressesOf(r.Book.Correspondent(r.From.Email)), r.From), func(one mail.Address) bool {
+	addresses := append(mailservice.AddressesOf(r.Book.Correspondent(r.From.Email)), r.From)
+	return m != nil && slices.ContainsFunc(addresses, func(one mail.Address) bool {
 		return correspondence.Includes(m.Bcc, one.Email)
 	})
 }

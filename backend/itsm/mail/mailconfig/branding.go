@@ -1,4 +1,4 @@
-// Package integrationconfig loads the organisation's branding, which mails and the portal share.
+// Package mailconfig loads the organisation's branding, which mails and the portal share.
 package mailconfig
 
 import (

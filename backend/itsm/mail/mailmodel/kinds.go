@@ -68,7 +68,8 @@ func mailKind() record.Kind {
 		{Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant, Start: trait.FieldStart},
 		attachment.Definition(),
 		{
-			Name: FieldBlockedSender, Label: "Blocked sender", Rule: record.RuleRegister, Type: record.TypeText, Filter: true, Appended: true,
+			Name: FieldBlockedSender, Label: "Blocked sender", Rule: record.RuleRegister, Type: record.TypeText, Filter: true,
+			Appended: true,
 		},
 		{Name: FieldSenderFailed, Label: "Sender check failed", Rule: record.RuleRegister, Type: record.TypeFlag, Appended: true},
 	})

@@ -25,28 +25,28 @@ func mailboxKind() record.Kind {
 	by := func(ways ...string) []record.Condition {
 		return []record.Condition{{Field: connection.FieldSignIn, Values: ways}}
 	}
+	textFor := func(name, label string, ways ...string) record.Definition {
+		return record.Definition{Name: name, Label: label, Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(ways...)}
+	}
 	return connection.Define(connection.KindMailbox, "Mailbox", connection.ServerFields(), []record.Definition{
 		{Name: identity.FieldEmail, Label: "Email", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
-		{Name: connection.FieldSignIn, Label: "Authentication", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
-			{Key: connection.Password, Label: "Password"},
-			{Key: connection.Graph, Label: "Microsoft 365 (connection.Graph)"},
-			{Key: connection.Microsoft, Label: "Microsoft 365"},
-			{Key: connection.Google, Label: "Google Workspace"},
-			{Key: connection.GoogleConsent, Label: "Google Workspace (user consent)"},
-		}},
-		{Name: connection.FieldIMAP, Label: "IMAP server", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(connection.Password, "")},
-		{Name: connection.FieldSMTP, Label: "SMTP server", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(connection.Password, "")},
-		{Name: connection.FieldUser, Label: "User name", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(connection.Password, connection.Graph, "")},
-		{Name: connection.FieldTenant, Label: "Tenant ID", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(connection.Graph, connection.Microsoft)},
 		{
-			Name: connection.FieldClient, Label: "Client ID", Rule: record.RuleRegister, Type: record.TypeText,
-			ShownWhen: by(connection.Graph, connection.Microsoft, connection.GoogleConsent),
+			Name: connection.FieldSignIn, Label: "Authentication", Rule: record.RuleRegister, Type: record.TypeChoice,
+			Choices: []record.Choice{
+				{Key: connection.Password, Label: "Password"},
+				{Key: connection.Graph, Label: "Microsoft 365 (connection.Graph)"},
+				{Key: connection.Microsoft, Label: "Microsoft 365"},
+				{Key: connection.Google, Label: "Google Workspace"},
+				{Key: connection.GoogleConsent, Label: "Google Workspace (user consent)"},
+			},
 		},
-		{
-			Name: connection.FieldSignInURL, Label: "Sign-in address (URL)", Rule: record.RuleRegister, Type: record.TypeText,
-			ShownWhen: by(connection.Graph, connection.GoogleConsent),
-		},
-		{Name: connection.FieldGraphURL, Label: "Graph address (URL)", Rule: record.RuleRegister, Type: record.TypeText, ShownWhen: by(connection.Graph)},
+		textFor(connection.FieldIMAP, "IMAP server", connection.Password, ""),
+		textFor(connection.FieldSMTP, "SMTP server", connection.Password, ""),
+		textFor(connection.FieldUser, "User name", connection.Password, connection.Graph, ""),
+		textFor(connection.FieldTenant, "Tenant ID", connection.Graph, connection.Microsoft),
+		textFor(connection.FieldClient, "Client ID", connection.Graph, connection.Microsoft, connection.GoogleConsent),
+		textFor(connection.FieldSignInURL, "Sign-in address (URL)", connection.Graph, connection.GoogleConsent),
+		textFor(connection.FieldGraphURL, "Graph address (URL)", connection.Graph),
 		{Name: connection.FieldRelay, Label: "SMTP relay", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldRelayUser, Label: "Relay user name", Rule: record.RuleRegister, Type: record.TypeText},
 		{Name: FieldFolder, Label: "Folder", Rule: record.RuleRegister, Type: record.TypeText},

@@ -146,7 +146,8 @@ func TestAReplyIsOneMailAndReplyAllFollowsTheConversation(t *testing.T) {
 	e.requireReplyAll("eva@k.example | max@k.example zoe@k.example")
 
 	connectiontest.Connect(t, e.App, "portal", apptest.Fields{})
-	page := portaltest.SignedInByMail(t, e.MailSite, portaltest.Serve(t, e.App), "eva@k.example").Open("records/"+e.id, "", "Which tray?", "Mine too")
+	requester := portaltest.SignedInByMail(t, e.MailSite, portaltest.Serve(t, e.App), "eva@k.example")
+	page := requester.Open("records/"+e.id, "", "Which tray?", "Mine too")
 	apptest.AssertOmits(t, page, "audit@", "Noted for the file")
 	printed := e.PDFText(t, "/records/"+e.id+"/paper", "copied")
 	apptest.AssertContains(t, printed, "Which tray?")
@@ -234,7 +235,8 @@ func TestASideConversationStaysHiddenAndThreadsBack(t *testing.T) {
 		t.Errorf("the requester's mail refers to %v", reply.References)
 	}
 	connectiontest.Connect(t, e.App, "portal", apptest.Fields{})
-	page := portaltest.SignedInByMail(t, e.MailSite, portaltest.Serve(t, e.App), "eva@k.example").Open("records/"+e.id, "", "A technician is coming")
+	requester := portaltest.SignedInByMail(t, e.MailSite, portaltest.Serve(t, e.App), "eva@k.example")
+	page := requester.Open("records/"+e.id, "", "A technician is coming")
 	printed := e.PDFText(t, "/records/"+e.id+"/paper", "side")
 	apptest.AssertContains(t, printed, "A technician is coming")
 	apptest.AssertOmits(t, page+reply.Text+printed, "v.example", "Please repair", "It costs", "Roller", "log.txt")

@@ -18,6 +18,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
+const marker = connectiontest.Marker
+
 func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 	o := mailtest.NewMailSite(t)
 	hanna, otto := connectiontest.AddAgent(t, o.App, "hanna"), connectiontest.AddAgent(t, o.App, "otto")
@@ -27,7 +29,7 @@ func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 	service := o.CreateLiveService(t, "Payroll")
 	o.Set(t, o.Mailbox, "restrict_tickets_to", hr)
 	o.Settle(t)
-	state := o.Receive(t, multipartMessage("eva@k.example", connectiontest.Marker+" complaint", "Please help", filePart(connectiontest.Marker+".txt")))[0]
+	state := o.Receive(t, multipartMessage("eva@k.example", marker+" complaint", "Please help", filePart(marker+".txt")))[0]
 	id := state.ID.String()
 	if o.WaitCommitted(t); state.Space.Team().String() != hr {
 		t.Fatalf("the mailbox's ticket is in the space %s", state.Space)
@@ -39,13 +41,13 @@ func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 		o.Edit(t, id, apptest.Fields{"op": "add", "field": "watchers", "value": person})
 	}
 	o.Edit(t, id,
-		apptest.Fields{"op": "append", "field": "notes", "value": apptest.Fields{"text": connectiontest.Marker + " internal"}},
+		apptest.Fields{"op": "append", "field": "notes", "value": apptest.Fields{"text": marker + " internal"}},
 		mention(hanna), mention(otto), mention(eva),
 	)
-	o.Comment(t, id, "replies", connectiontest.Marker+" answer")
+	o.Comment(t, id, "replies", marker+" answer")
 	mails := o.Sent(t, 3)
-	apptest.AssertContains(t, mailtest.MailsTo(mails, "hanna@northlake.example"), connectiontest.Marker+" internal")
-	apptest.AssertContains(t, mailtest.MailsTo(mails, "eva@k.example"), "[INC-LYO-00001]", connectiontest.Marker+" answer")
+	apptest.AssertContains(t, mailtest.MailsTo(mails, "hanna@northlake.example"), marker+" internal")
+	apptest.AssertContains(t, mailtest.MailsTo(mails, "eva@k.example"), "[INC-LYO-00001]", marker+" answer")
 	apptest.AssertOmits(t, mailtest.MailsTo(mails, "eva@k.example"), "internal")
 	if len(mails) != 2 || o.Tables().For("delivery").Len() != 3 {
 		t.Errorf("want mail to the member and the requester only, got %d mails", len(mails))
@@ -58,23 +60,24 @@ func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 		t.Errorf("want a new ticket for each outsider who quotes the number, and none for the requester, got %d", len(tickets)-1)
 	}
 	mails = o.Sent(t, 5)
-	apptest.AssertOmits(t, mailtest.MailsTo(mails, "carl@k.example")+mailtest.MailsTo(mails, "otto@northlake.example"), connectiontest.Marker, "More details")
+	toOutsiders := mailtest.MailsTo(mails, "carl@k.example") + mailtest.MailsTo(mails, "otto@northlake.example")
+	apptest.AssertOmits(t, toOutsiders, marker, "More details")
 
 	signIn := portaltest.Login(t, o)
 	requester, colleague, page := signIn("eva@k.example"), signIn("carl@k.example"), "records/"+id
-	seen := requester.Open(page, "text=Any+news", connectiontest.Marker+" complaint", connectiontest.Marker+" answer", connectiontest.Marker+".txt", "More details", "Any news")
+	seen := requester.Open(page, "text=Any+news", marker+" complaint", marker+" answer", marker+".txt", "More details", "Any news")
 	apptest.AssertOmits(t, seen, "internal", "What is this?")
-	apptest.AssertOmits(t, requester.Open("tickets", "", connectiontest.Marker), "About INC")
-	apptest.AssertOmits(t, colleague.Open("tickets", "", "About INC")+colleague.Open("", "")+colleague.Open("status", ""), connectiontest.Marker)
+	apptest.AssertOmits(t, requester.Open("tickets", "", marker), "About INC")
+	apptest.AssertOmits(t, colleague.Open("tickets", "", "About INC")+colleague.Open("", "")+colleague.Open("status", ""), marker)
 	byNumber := "tickets/" + o.Desk().Records().Get(uuid.MustParse(id)).Text("number")
-	requester.Open(byNumber, "", connectiontest.Marker+" complaint")
+	requester.Open(byNumber, "", marker+" complaint")
 	colleague.Open(byNumber, "", "page does not exist")
 	colleague.Open(page, "", "page does not exist")
 	colleague.Open(page, "text=x", "page does not exist")
 	o.WaitCommitted(t)
 	o.Resolve(t, id, service)
 	o.Settle(t)
-	requester.Open(page+"/survey", "mark=1&text="+connectiontest.Marker, "Resolved")
+	requester.Open(page+"/survey", "mark=1&text="+marker, "Resolved")
 	o.Settle(t)
 	for kind, want := range map[string]int{"mail": 4, "task": 1} {
 		stored := o.Desk().Records().Find(kind, nil)
@@ -84,10 +87,10 @@ func TestOnlyMembersAndTheRequesterFollowARestrictedTicket(t *testing.T) {
 	}
 
 	requester.Open(page+"/solved", "go", "Report again")
-	requester.Open(page, "text=It+goes+on", "follow-up ticket", connectiontest.Marker+" complaint", "This ticket is confidential")
+	requester.Open(page, "text=It+goes+on", "follow-up ticket", marker+" complaint", "This ticket is confidential")
 	o.Settle(t)
-	requester.Open("tickets?q=complaint", "", connectiontest.Marker)
-	apptest.AssertOmits(t, colleague.Open("tickets", "")+colleague.Open("tickets?q=complaint", ""), connectiontest.Marker)
+	requester.Open("tickets?q=complaint", "", marker)
+	apptest.AssertOmits(t, colleague.Open("tickets", "")+colleague.Open("tickets?q=complaint", ""), marker)
 }
 
 func TestOnlyAMembersReplyIsTheResponseToARestrictedTicket(t *testing.T) {
@@ -150,11 +153,11 @@ func TestARestrictingMailboxKeepsMailOffOtherTickets(t *testing.T) {
 	o.Set(t, o.Mailbox, "restrict_tickets_to", hr)
 	o.Settle(t)
 	tickets := o.Receive(t,
-		mailtest.Message("eva@k.example", "Subject: INC-LYO-00001", connectiontest.Marker),
-		mailtest.Message("help@northlake.example", "Subject: "+connectiontest.Marker+"\r\nAuto-Submitted: auto-generated", "A loop"),
+		mailtest.Message("eva@k.example", "Subject: INC-LYO-00001", marker),
+		mailtest.Message("help@northlake.example", "Subject: "+marker+"\r\nAuto-Submitted: auto-generated", "A loop"),
 	)
 	o.Settle(t)
-	apptest.AssertOmits(t, o.Body(t, "/tickets/"+open), connectiontest.Marker)
+	apptest.AssertOmits(t, o.Body(t, "/tickets/"+open), marker)
 	stored := o.Desk().Records().Find("mail", nil)
 	if len(tickets) != 2 || len(stored) != 2 || stored[1].Text("mail_outcome") != "set_aside" {
 		t.Fatalf("want a new ticket and a quarantined mail, got %d tickets and %+v", len(tickets), stored)
@@ -175,12 +178,12 @@ func TestTheRequesterGetsAReceiptHoweverTheTicketIsRestricted(t *testing.T) {
 	node.PublishFile(t, "automation/hr.yaml", "label: HR\nwhen: [created]\nthen:\n  fields: {restricted_to: HR}\n")
 	node.Settle(t)
 	outsider.CatchUpWith(t, node)
-	outsider.CreateIncident(t, apptest.Fields{"title": connectiontest.Marker + " sealed", "caller": eva, "restricted_to": hr})
-	byRule := node.CreateIncident(t, apptest.Fields{"title": connectiontest.Marker + " by rule", "caller": eva})
+	outsider.CreateIncident(t, apptest.Fields{"title": marker + " sealed", "caller": eva, "restricted_to": hr})
+	byRule := node.CreateIncident(t, apptest.Fields{"title": marker + " by rule", "caller": eva})
 	site := &mailtest.MailSite{App: node, SMTP: server}
 	waittest.True(t, "the rule", func() bool { return node.Record(t, byRule).Space.IsRestricted() })
 	mails := site.Sent(t, 2)
-	if apptest.AssertContains(t, mailtest.MailsTo(mails, "eva@k.example"), connectiontest.Marker+" sealed", connectiontest.Marker+" by rule"); len(mails) != 2 {
+	if apptest.AssertContains(t, mailtest.MailsTo(mails, "eva@k.example"), marker+" sealed", marker+" by rule"); len(mails) != 2 {
 		t.Errorf("want two receipts, got %d", len(mails))
 	}
 }
@@ -189,7 +192,7 @@ func TestADigestLeavesOutRestrictedRecords(t *testing.T) {
 	o := mailtest.NewMailSite(t)
 	hanna := connectiontest.AddAgent(t, o.App, "hanna")
 	hr := connectiontest.AddHR(t, o.App, hanna)
-	o.CreateIncident(t, apptest.Fields{"title": connectiontest.Marker, "assignee": hanna, "restricted_to": hr})
+	o.CreateIncident(t, apptest.Fields{"title": marker, "assignee": hanna, "restricted_to": hr})
 	for range 4 {
 		o.CreateIncident(t, apptest.Fields{"assignee": hanna})
 	}
@@ -200,7 +203,7 @@ func TestADigestLeavesOutRestrictedRecords(t *testing.T) {
 	apptest.AssertContains(t, mails[0].Subject+mails[1].Subject, "Notification digest: updates to 4 records")
 	apptest.AssertContains(t, mails[0].Text+mails[1].Text, "not added to any of these records")
 	for _, m := range mails {
-		if text := m.Subject + m.Text; strings.Contains(text, connectiontest.Marker) == strings.Contains(text, "No connection") {
+		if text := m.Subject + m.Text; strings.Contains(text, marker) == strings.Contains(text, "No connection") {
 			t.Errorf("want either the restricted ticket or the others in %q", text)
 		}
 	}

@@ -1,5 +1,5 @@
 // Package outbound decides which pages and major incident updates are due on which notification channel, which device sends them and
-// when, and what acknowledges a page. backend/itsm/integration/pager does the sending.
+// when, and what acknowledges a page. backend/itsm/paging/pager does the sending.
 package outbound
 
 import (

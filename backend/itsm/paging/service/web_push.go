@@ -18,7 +18,8 @@ import (
 
 // PushAccess returns the settings of browser access if they allow Web Push, and otherwise nil.
 func PushAccess(records *desk.RecordCache) *record.State {
-	if settings := accessservice.ActiveBrowserAccess(records); access.AllowsPhones(settings) && settings.Shown(access.FieldPhonePush).AsFlag() {
+	settings := accessservice.ActiveBrowserAccess(records)
+	if access.AllowsPhones(settings) && settings.Shown(access.FieldPhonePush).AsFlag() {
 		return settings
 	}
 	return nil

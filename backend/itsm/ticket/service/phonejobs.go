@@ -130,7 +130,7 @@ type PhoneJobs struct {
 	DoubleWork []conflict.DoubleWork `json:"doubleWork,omitempty" doc:"what the person did twice with somebody, or what concerns these jobs"`
 }
 
-// ReplyAddresser returns whom a reply to all is mailed to. The integration area knows that, and depends on this package.
+// ReplyAddresser returns whom a reply to all is mailed to. The mail area knows that, and depends on this package.
 type ReplyAddresser func(*desk.RecordCache, *record.State) correspondence.Header
 
 // BuildPhoneJobs builds the dataset "jobs".
