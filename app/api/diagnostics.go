@@ -90,7 +90,11 @@ func (s *routes) anonymousStatus(ctx context.Context) (lines []string, err error
 	}
 	addLine("\nChecks")
 	for _, check := range append(status.Checks, newJobs(r).Checks()...) {
-		addLine("  %s: %s", check.Name, map[bool]string{true: "ok", false: "FAILED"}[check.OK])
+		result := map[bool]string{true: "ok", false: "FAILED"}[check.OK]
+		if check.Name == "backup" && !check.OK { // This check only fails while no backup has been made.
+			result = "none made yet"
+		}
+		addLine("  %s: %s", check.Name, result)
 	}
 	addLine("\nRecords")
 	for _, kind := range slices.Sorted(maps.Keys(status.Records)) {

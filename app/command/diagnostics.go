@@ -3,7 +3,6 @@ package command
 import (
 	"fmt"
 	"net/http"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -29,9 +28,7 @@ func (e *environment) diagnosticsCommand() *cobra.Command {
 			if err != nil { // diagnostics matter most when the folder cannot be opened
 				found = api.Diagnose(e.Version, e.data, nil, err)
 			}
-			// The check "backup" only exists while no backup has been made. The JSON keeps the wording that scripts know.
-			text := strings.Replace(found.Text, "\n  backup: FAILED\n", "\n  backup: none made yet\n", 1)
-			return e.print(found, func(w printer) { fmt.Fprint(w, text) })
+			return e.print(found, func(w printer) { fmt.Fprint(w, found.Text) })
 		},
 	}
 }

@@ -44,6 +44,9 @@ func OfChoice(field, key string) []string { return labels()[subject{"choice", fi
 // OfLink returns the labels that earlier releases showed for a link type.
 func OfLink(key string) []string { return labels()[subject{"link", key, ""}] }
 
+// OfDimension returns the labels that earlier releases showed for a dimension of the metrics.
+func OfDimension(name string) []string { return labels()[subject{"dimension", name, ""}] }
+
 // Contains reports whether a word is one of the labels, ignoring case.
 func Contains(labels []string, word string) bool {
 	return slices.ContainsFunc(labels, func(label string) bool { return strings.EqualFold(label, word) })

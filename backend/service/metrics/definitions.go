@@ -213,6 +213,3 @@ func (m *Metric) IsPerFailure() bool { return m.Event == Downtime || m.Event == 
 
 // IsFromOutages reports whether the metric is computed from the outages of services.
 func (m *Metric) IsFromOutages() bool { return m.Event == Uptime || m.IsPerFailure() }
-
-// FormerPolicyLabel is the label that earlier releases gave Policy. Saved filters and scripts may still use it.
-const FormerPolicyLabel = "Service level"

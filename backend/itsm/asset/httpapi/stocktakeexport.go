@@ -43,14 +43,14 @@ func exportStocktake(ctx context.Context, r *site.ReadContext, in *stocktakeExpo
 		}
 	}
 	add("Missing", result.Missing.Assets...)
-	add("Elsewhere", result.Elsewhere.Assets...)
-	add("Retired", result.Retired.Assets...)
+	add("Wrong location", result.Elsewhere.Assets...)
+	add("Retired but found", result.Retired.Assets...)
 	for _, unknown := range result.Unknown {
-		add("Unknown", assetservice.CountedAsset{Tag: unknown.Code, By: []string{unknown.By}})
+		add("Unknown codes", assetservice.CountedAsset{Tag: unknown.Code, By: []string{unknown.By}})
 	}
 	add("On loan", result.Lent.Assets...)
-	add("Found", result.Found.Assets...)
+	add("Found at the correct location", result.Found.Assets...)
 	return web.DownloadTable(
-		&in.TableFile, "stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Seen by"}, rows, nil,
+		&in.TableFile, "stock-take", []string{"Outcome", "Number", "Name", "Asset tag", "Location", "User", "Scanned by"}, rows, nil,
 	), nil
 }

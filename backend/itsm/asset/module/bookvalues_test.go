@@ -41,7 +41,7 @@ func TestANewUsefulLifeLeavesEarlierDepreciationAlone(t *testing.T) {
 			t.Errorf("%s opens, adds, depreciates and closes %v, want %v", year, got, want)
 		}
 	}
-	apptest.AssertContains(t, p.Body(t, "/assets/values/export?year=2030"), "Value after,Opening book value,Additions,Disposals")
+	apptest.AssertContains(t, p.Body(t, "/assets/values/export?year=2030"), "Closing book value,Opening book value,Additions,Disposals")
 
 	laptop["name"] = "nb-2"
 	enteredLater := apptest.Get[service.DepreciationSchedule](t, p, "/assets/"+p.Create(t, "asset", laptop)+"/value")

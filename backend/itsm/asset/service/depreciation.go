@@ -282,9 +282,10 @@ func (list *BookValueReport) Table(v *site.Services, overrides map[string]string
 		site.MoneyCell(sum.Depreciation), site.MoneyCell(sum.Closing),
 		site.MoneyCell(sum.BroughtForward), site.MoneyCell(sum.Additions), site.MoneyCell(sum.Disposals),
 	})
-	// Scripts read these headings, so they keep their released wording.
-	headings := []string{"Number", "Name", "Class", "Bought on", "Price", "Value before", "Written off", "Value after"}
-	return list.withCurrencies(append(headings, "Opening book value", "Additions", "Disposals"), rows)
+	return list.withCurrencies([]string{
+		"Number", "Name", "Class", "Purchase date", "Price", "Opening book value plus additions", "Depreciation", "Closing book value",
+		"Opening book value", "Additions", "Disposals",
+	}, rows)
 }
 
 // withCurrencies appends the column of the currency to the table, and a row without amounts for each asset that lacks an exchange rate.

@@ -41,7 +41,7 @@ func (p *packBuilder) addOnCall() {
 		return
 	}
 	start, end := i18n.T("continuity.start", "Start"), i18n.T("continuity.end", "End")
-	p.chapters = append(p.chapters, chapter{title: translate(i18n.T("pack.onCall", "On-call rota")), write: func(d site.Document) {
+	p.chapters = append(p.chapters, chapter{title: translate(i18n.T("pack.onCall", "On-call schedule")), write: func(d site.Document) {
 		d.Text(translate(i18n.T(
 			"pack.rotaValidUntil", "Valid until {{.time}}. Shifts that were swapped after printing are not shown.",
 			"time", p.localizer.DateTimeWithZone(until),

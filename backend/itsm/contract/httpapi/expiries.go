@@ -47,9 +47,8 @@ func exportExpiries(_ context.Context, r *site.ReadContext, in *expiriesExportIn
 			site.MoneyCell(expiry.Cost), {Text: expiry.Currency},
 		}
 	}
-	// Scripts read these headings, so they keep their released wording.
 	return web.DownloadTable(
-		&in.TableFile, "ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost", "Currency"}, rows,
+		&in.TableFile, "ends-soon", []string{"Type", "Number", "Name", "End date", "Notice deadline", "Owner", "Cost", "Currency"}, rows,
 		r.MissingSites(),
 	), nil
 }

@@ -29,5 +29,5 @@ func TestTotalsConvertForeignCurrenciesAndCountMissingRates(t *testing.T) {
 		t.Errorf("the totals are %+v, want %+v", list.Sums, want)
 	}
 	_, table := p.Fetch(t, "/endings/export?zone=UTC&format=csv")
-	apptest.AssertContains(t, string(table), "1000.00,USD", "1000.00,JPY")
+	apptest.AssertContains(t, string(table), "Type,Number,Name,End date,Notice deadline,", "1000.00,USD", "1000.00,JPY")
 }

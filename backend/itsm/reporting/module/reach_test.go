@@ -140,13 +140,13 @@ func TestLinkedRecordsAreReachedFromBothSidesUnlessRestricted(t *testing.T) {
 		"sum?field=visit_by_visit_for.work_minutes":                                         "|25|",
 		"sum?kind=visit&field=work_minutes&by=visit_for.caller.department":                  "|25|HR 25|",
 		"created?period=7d&by=linked_asset.model" + with("per:count?kind=asset&period=all"): "|0.33|Laser 1|Slim 0.50|",
-		"count?by=linked_problem":                                                           "|1|None 1|",
-		"count?by=caused_by_problem.title":                                                  "|1|None 1|",
+		"count?by=linked_problem":                                                           "|1|Not set 1|",
+		"count?by=caused_by_problem.title":                                                  "|1|Not set 1|",
 		"sum?field=linked_problem_count":                                                    "|0|",
 	})
 	assertReports(t, member, map[string]string{
 		"sum?kind=asset&field=linked_ticket_count&by=name": "|3|A 2|B 1|C 0|",
-		"count?by=caused_by_problem.title":                 "|2|None 1|Secret 1|",
+		"count?by=caused_by_problem.title":                 "|2|Not set 1|Secret 1|",
 	})
 }
 
@@ -233,8 +233,8 @@ func TestARatePerLinkedRecordLeavesOutRecordsWithoutOne(t *testing.T) {
 	const byModel = "count?kind=incident&by=linked_asset.model"
 	rate := byModel + with("per:count?kind=asset&period=all")
 	assertReports(t, p, map[string]string{
-		rate: "|0.67|Slim 1|None 0.50|",
-		byModel + with("percent_of:count?kind=incident&by=-"): "|100.0 %|None 66.7 %|Slim 33.3 %|",
+		rate: "|0.67|Slim 1|Not set 0.50|",
+		byModel + with("percent_of:count?kind=incident&by=-"): "|100.0 %|Not set 66.7 %|Slim 33.3 %|",
 	})
 	apptest.AssertContains(t, p.Body(t, "/reports/"+rate+"&explain=true&row=-"), `"recordCount":1`, "leaves out records without")
 	p.Clock.Advance(8 * 24 * time.Hour)

@@ -25,7 +25,7 @@ func TestReportFilesCarryFiltersAndWarnings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	apptest.AssertContains(t, strings.Join(rows[0], "|"), "Figure|Period|Group|Value|Unit|Count|Filters|Notes")
+	apptest.AssertContains(t, strings.Join(rows[0], "|"), "Metric|Period|Group|Value|Unit|Count|Filters|Notes")
 	apptest.AssertContains(t, strings.Join(rows[1], "|"), "|Service: Billing|Not included: payments in USD")
 	apptest.AssertContains(
 		t, apptest.SheetXML(t, []byte(file("cost/file?format=xlsx&where=service=Billing"))), ">Service: Billing<",
@@ -104,14 +104,15 @@ func TestAForecastIgnoresThePeriod(t *testing.T) {
 	}
 }
 
-func TestReportsLocaliseWhatPeopleSeeAndKeepWhatScriptsRead(t *testing.T) {
+func TestRowsHaveTheLabelsOfTheScreenAndSortableIntervals(t *testing.T) {
 	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
 	p.CreateIncident(t, apptest.Fields{"title": "Scanner jams"})
 	p.Clock.Advance(time.Hour)
 	for question, wanted := range map[string][]string{
 		"created?period=7d&by=day&language=de":  {`"label":"2026-10-20"`, `"display":"20.10.2026"`, "Erstellte Tickets pro Tag"},
 		"created?period=7d&by=week&language=de": {`"label":"2026-W43"`, `"display":"KW 43/2026"`},
-		"created?by=category":                   {`"label":"Created"`, `"label":"None"`, `"display":"No category"`},
+		"created?by=category":                   {`"label":"Created"`, `"label":"No category"`},
+		"created/file?by=site&format=csv":       {",Lyon office,1,"},
 	} {
 		apptest.AssertContains(t, p.Body(t, "/reports/"+question), wanted...)
 	}

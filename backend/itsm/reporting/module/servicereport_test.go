@@ -259,7 +259,7 @@ func TestTheFilesOfABuilderReport(t *testing.T) {
 	p := newBoardSite(t)
 	const created, twoMonths = "/reports/created/file?", "&from=2026-08-01&to=2026-10-01"
 	for path, wanted := range map[string][]string{
-		septemberReport:                          {"Figure,Period,Group,Value,Unit,Count,Filters,Notes,Time zone\n"},
+		septemberReport:                          {"Metric,Period,Group,Value,Unit,Count,Filters,Notes,Time zone\n"},
 		created + "by=service":                   {"Time zone\n", ",MAIL,2,count,2,"},
 		created + "by=service,month" + twoMonths: {"Time zone,Second group,Based on\n", ",MAIL,2,count,2,", ",2026-09,\n"},
 		created + "by=service&period=month&compare=true&with=resolved": {

@@ -142,6 +142,11 @@ func sqlText(field string) string {
 	return "coalesce(nullif(" + column + ", ''), 'None')"
 }
 
+// missingValues replaces the labels of the groups without a value with the one that the SQL uses.
+var missingValues = strings.NewReplacer(
+	"Not set", "None", "Unassigned", "None", "No team", "None", "No category", "None", "No service", "None",
+)
+
 const sqlTags = `json_each('["' || replace(coalesce(nullif(t.tags, ''), 'None'), '; ', '","') || '"]')`
 
 // randomFilters adds up to three filters to a report, and returns them as SQL conditions.
@@ -248,7 +253,7 @@ func reportedCells(t *testing.T, p *apptest.App, path string) map[string]reporte
 	add := func(format string, rows ...reportedCell) {
 		for _, row := range rows {
 			if row.Count > 0 {
-				cells[strings.ToLower(fmt.Sprintf(format, row.Label))] = row
+				cells[strings.ToLower(fmt.Sprintf(format, missingValues.Replace(row.Label)))] = row
 			}
 		}
 	}

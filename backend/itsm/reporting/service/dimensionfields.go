@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -32,10 +33,10 @@ func (b *reportBuilder) dimensionField(d metrics.Dimension) *field {
 	case metrics.Customer:
 		f.attribute = b.customerAttribute
 	case metrics.Policy:
-		f.aliases, f.keyLabel = append(f.aliases, metrics.FormerPolicyLabel), b.localizer.Term
+		f.aliases, f.keyLabel = append(f.aliases, formerlabel.OfDimension(d.Name())...), b.localizer.Term
 		return f
 	case metrics.Site:
-		f.choices = sync.OnceValue(b.siteChoices) // scripts read the code as a site's label
+		f.choices = sync.OnceValue(b.siteChoices)
 		return f
 	}
 	if f.Target = kindByDimension[d]; f.Target != "" {

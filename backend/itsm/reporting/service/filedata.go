@@ -92,11 +92,11 @@ func (t dataTable) linesOf(report *Report) (lines []dataLine) {
 	return lines
 }
 
-// fixedColumns returns the columns that every file has. Scripts rely on their order and their English headings. Each row repeats the
-// filters, notes and time zone, so that the file stays one table.
+// fixedColumns returns the columns that every file has. Each row repeats the filters, notes and time zone, so that the file stays one
+// table.
 func (t dataTable) fixedColumns() []dataColumn {
 	return []dataColumn{
-		textColumn(i18n.T("reporting.metric", "Figure"), func(l *dataLine) string { return l.report.Label }),
+		textColumn(i18n.T("reporting.metric", "Metric"), func(l *dataLine) string { return l.report.Label }),
 		textColumn(periodText, func(l *dataLine) string { return l.report.Period }),
 		textColumn(i18n.T("reporting.group", "Group"), func(l *dataLine) string { return l.groups[0] }),
 		t.valueColumn(valueText, func(l *dataLine) *float64 { return l.Value }),

@@ -68,7 +68,7 @@ func (b *reportBuilder) storedField(kinds []string, definition *record.Definitio
 		b.withChoices(f, func() []site.Choice { return b.choicesOf(kinds, definition.Name) })
 	}
 	if f.Name == trait.FieldForm {
-		f.choices = sync.OnceValue(b.formChoices) // scripts read the key as a form's label
+		f.choices = sync.OnceValue(b.formChoices)
 	}
 	if f.number == nil {
 		f.attribute = b.storedKeys(f.Name)

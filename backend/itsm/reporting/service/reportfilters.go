@@ -90,8 +90,7 @@ func (b *reportBuilder) describeFilter(s selection, negated bool) string {
 	if negated {
 		return s.label + " ≠ " + s.value
 	}
-	// Scripts name no language, and get the form "Field: None".
-	if label, found := missingValueLabels[s.name]; found && slices.Equal(s.keys, []string{metrics.None}) && !b.localizer.Locale.IsZero() {
+	if label, found := missingValueLabels[s.name]; found && slices.Equal(s.keys, []string{metrics.None}) {
 		return b.localizer.Text(label)
 	}
 	return s.label + ": " + s.value

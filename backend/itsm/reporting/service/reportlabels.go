@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"strings"
 	"time"
 
@@ -11,7 +10,7 @@ import (
 	"holdfast/backend/site"
 )
 
-// metricSubjects names the metrics whose label does not say what they count. The labels stay, because scripts read them.
+// metricSubjects names the metrics whose label does not say what they count.
 var metricSubjects = map[string]i18n.Text{
 	"created":    i18n.T("reporting.ticketsCreated", "Tickets created"),
 	"resolved":   i18n.T("reporting.ticketsResolved", "Tickets resolved"),
@@ -71,7 +70,7 @@ func intervalLabel(key string) i18n.Text {
 	}
 }
 
-// keyLabel returns the label of a field's key, as scripts and tables get it.
+// keyLabel returns the label of a field's key, as a filter names it.
 func (b *reportBuilder) keyLabel(f *field, key string) string {
 	switch {
 	case key == metrics.None && f.is(metrics.Customer) && b.q.Event == metrics.Charged:
@@ -89,9 +88,8 @@ func (b *reportBuilder) keyLabel(f *field, key string) string {
 // noRecord is the key that "team=me" stands for if the reader has no team.
 var noRecord = record.ID{}.String()
 
-// keyDisplay returns what screens and PDFs show instead of a key's label, or "": a name for a missing value or a site's code, and an
-// amount with its currency.
-func (b *reportBuilder) keyDisplay(f *field, key string) string {
+// groupLabel returns the label of a key's group. Unlike keyLabel, it names a missing value, a site and the currency of an amount.
+func (b *reportBuilder) groupLabel(f *field, key string) string {
 	switch label, isNamed := missingValueLabels[f.Name]; {
 	case f.is(metrics.Customer) && b.q.Event == metrics.Charged:
 	case key == metrics.None && isNamed:
@@ -105,10 +103,5 @@ func (b *reportBuilder) keyDisplay(f *field, key string) string {
 			return f.choices()[at].Label
 		}
 	}
-	return ""
-}
-
-// groupLabel returns what people are shown for a field's key.
-func (b *reportBuilder) groupLabel(f *field, key string) string {
-	return cmp.Or(b.keyDisplay(f, key), b.keyLabel(f, key))
+	return b.keyLabel(f, key)
 }

@@ -104,7 +104,7 @@ func (b *reportBuilder) setGroups(dimension int, keys []string) {
 		if g.Time && key != metrics.None {
 			row.Display = b.localizer.Text(intervalLabel(key))
 		} else {
-			row.Label, row.Display = b.keyLabel(g.field, key), b.keyDisplay(g.field, key)
+			row.Label = b.groupLabel(g.field, key)
 		}
 		row.Labels = []string{cmp.Or(row.Display, row.Label)}
 		g.Groups[i] = row

@@ -68,7 +68,7 @@ func (r *Report) OtherNotes() []string {
 type ReportRow struct {
 	Key     string   `json:"key"`
 	Label   string   `json:"label"`
-	Display string   `json:"display,omitempty" doc:"what people are shown instead of the label, for a time interval or a missing value"`
+	Display string   `json:"display,omitempty" doc:"what people are shown instead of the label, for a time interval"`
 	Value   *float64 `json:"value"`
 	Text    string   `json:"text"`
 	Count   int      `json:"count"`

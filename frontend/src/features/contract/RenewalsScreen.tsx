@@ -35,7 +35,13 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
   const query = useQuery(queries.expirations(Number(days)));
   const c = t.contracts;
   const headings = [c.type, c.number, c.name, c.lastDay, c.noticeDeadline, c.owner, c.cost, t.term('Currency')];
-  const exportTranslations = [`Contract=${c.sort.contract}`, `Licence=${c.sort.licence}`];
+  const exportTranslations = [
+    `Contract=${c.sort.contract}`,
+    `Licence=${c.sort.licence}`,
+    `Expiry=${c.sort.expiry}`,
+    `Warranty=${c.sort.warranty}`,
+    ...(query.data?.endings ?? []).flatMap(({ class: name }) => (name === undefined ? [] : `${name}=${t.term(name)}`)),
+  ];
   return (
     <Page
       title={c.expiriesTitle}
@@ -61,7 +67,7 @@ export function RenewalsScreen({ search, setSearch }: ScreenProps) {
                 format,
                 zone: siteZone(),
                 headings,
-                words: exportTranslations,
+                words: [...new Set(exportTranslations)],
               })
             }
           />

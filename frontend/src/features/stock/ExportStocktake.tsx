@@ -8,11 +8,11 @@ export function ExportStocktake({ id, location }: { id: string; location: string
   const headings = Object.values(exportHeadings);
   const exportTranslations = [
     `Missing=${missing}`,
-    `Elsewhere=${elsewhere}`,
-    `Retired=${retired}`,
-    `Unknown=${unknown}`,
+    `Wrong location=${elsewhere}`,
+    `Retired but found=${retired}`,
+    `Unknown codes=${unknown}`,
     `On loan=${onLoan}`,
-    `Found=${found}`,
+    `Found at the correct location=${found}`,
   ];
   return (
     <ExportReport
