@@ -28,24 +28,7 @@ func (d *Desk) withDerivedFields(state *record.State, mutations []record.Mutatio
 		return mutations
 	}
 	mutations = append(slices.Clip(mutations), d.corrections(d.Views(), state, ValuesSetBy(mutations)[state.ID], true)...)
-	mutations = d.normalise(state, mutations)
 	return append(slices.Clip(mutations), d.derivedMutations(d.Views(), state, valuesAfterEdit(state, mutations))...)
-}
-
-// normalise replaces the values that an edit sets in KindRules.Normalised fields with their derived equivalents.
-func (d *Desk) normalise(state *record.State, mutations []record.Mutation) []record.Mutation {
-	rules := d.RulesOf(state.Kind)
-	if len(rules.Normalised) == 0 {
-		return mutations
-	}
-	normalised, derived := slices.Clone(mutations), rules.Derived(valuesAfterEdit(state, mutations))
-	for i, m := range normalised {
-		value, found := derived[m.Field]
-		if found && m.Op == record.OpSet && m.Record == state.ID && slices.Contains(rules.Normalised, m.Field) {
-			normalised[i].Value = value
-		}
-	}
-	return normalised
 }
 
 // valuesAfterEdit returns a function that reads a record's fields as some mutations leave them.
@@ -85,7 +68,7 @@ func (d *Decider) withoutRestored(r record.Reader, e *record.Edit, state *record
 		restores := func(m record.Mutation) bool {
 			return m.Record == state.ID && m.Field == computed.Field && m.By != record.ID{}
 		}
-		return slices.ContainsFunc(e.Mutations, restores) && !slices.Contains(d.desk.RulesOf(state.Kind).Normalised, computed.Field)
+		return slices.ContainsFunc(e.Mutations, restores)
 	})
 }
 
@@ -156,14 +139,8 @@ func (d *Desk) derivedMutations(r record.Reader, state *record.State, value func
 	values := d.computeDerived(state.Kind, derivationInput(r, state, value))
 	var derived []record.Mutation
 	for _, field := range slices.Sorted(maps.Keys(values)) {
-		held := state.Fields[field]
-		hasConflict, isNormalised := len(held.Conflicts()) > 0, slices.Contains(d.RulesOf(state.Kind).Normalised, field)
-		if !state.Shown(field).Equal(values[field]) || hasConflict && !isNormalised {
-			m := state.SetMutation(field, values[field])
-			if hasConflict && isNormalised {
-				m.Seen = []record.EditID{state.Origin(field).Edit}
-			}
-			derived = append(derived, m)
+		if held := state.Fields[field]; !state.Shown(field).Equal(values[field]) || len(held.Conflicts()) > 0 {
+			derived = append(derived, state.SetMutation(field, values[field]))
 		}
 	}
 	return derived

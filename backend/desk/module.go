@@ -61,9 +61,6 @@ type FieldValues = func(field string) record.Value
 type KindRules struct {
 	// Derived computes the fields that follow from other fields.
 	Derived func(value FieldValues) map[string]record.Value
-	// Normalised names the fields that people enter and for which Derived only returns an equivalent value. Unlike other derived fields,
-	// they keep their conflicts.
-	Normalised []string
 	// DerivedDates computes date-dependent fields in the time zone of the record's site.
 	DerivedDates func(value FieldValues, zone *time.Location) map[string]record.Value
 	// Corrections returns further mutations that the edited fields call for, before fields are derived. tentative is true on the

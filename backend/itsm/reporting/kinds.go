@@ -40,8 +40,6 @@ const (
 	FieldMilliseconds = "milliseconds"
 )
 
-const statisticSum = "sum"
-
 // States of an improvement.
 const (
 	Proposed = "proposed"
@@ -74,7 +72,7 @@ func MetricQueryFields(required bool) []record.Definition {
 				{Key: metrics.Median, Label: "Median"},
 				{Key: metrics.Mean, Label: "Mean"},
 				{Key: metrics.P90, Label: "90th percentile"},
-				{Key: statisticSum, Label: "Sum"},
+				{Key: "sum", Label: "Sum"},
 			},
 		},
 	}

@@ -41,7 +41,7 @@ func reportKind() record.Kind {
 	}, trait.Titled, trait.HasComments)
 }
 
-// builderFields defines the options of a saved report that release 0.2 does not know.
+// builderFields defines the options of the report builder that only saved reports have.
 func builderFields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldKind, Label: "Reported record type", Rule: record.RuleRegister, Type: record.TypeText},

@@ -1,14 +1,13 @@
 package reporting
 
 import (
-	"slices"
 	"time"
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/recurrence"
 )
 
-// schedules returns the choices of FieldSchedule. Two of them exist under two keys; DeriveSchedule says why.
+// schedules returns the choices of FieldSchedule. Saved reports hold the weekly and the monthly one under either of two keys.
 func schedules() []record.Choice {
 	return []record.Choice{
 		{Key: "last_week", Label: "Every Monday"},
@@ -44,26 +43,4 @@ func IssueDay(period string, now time.Time) string {
 		return ""
 	}
 	return issues[len(issues)-1].Format(time.DateOnly)
-}
-
-// legacyMetrics are the values of FieldMetric that release 0.2 can compute. The empty one is the service report.
-var legacyMetrics = []string{
-	"", "availability", "backlog", "cancelled", "change_success", "charge", "cost", "created", "due_today", "first_contact",
-	"first_response", "first_response_open", "nps", "performance", "reassigned", "reopened", "resolution", "resolution_open", "resolved",
-	"satisfaction", "sla",
-}
-
-// DeriveSchedule hides the schedule of a report from leaders that would generate it incorrectly. Release 0.2 ignores the fields that it
-// does not know, and stops generating all reports at an unknown metric. It skips a report whose schedule is not the name of a period, so
-// such a report gets the equivalent key that is not one.
-func DeriveSchedule(value func(field string) record.Value) map[string]record.Value {
-	equivalent := map[string]string{"last_week": "weekly", "last_month": "monthly"}[value(FieldSchedule).AsText()]
-	isSet := func(field record.Definition) bool { return len(value(field.Name)) > 0 }
-	hasSections := value(FieldMetric).AsText() == "" && slices.Contains([]string{"service", "customer"}, value(FieldGroupBy).AsText())
-	isLegacy := slices.Contains(legacyMetrics, value(FieldMetric).AsText()) && value(FieldStatistic).AsText() != statisticSum &&
-		!hasSections && !slices.ContainsFunc(builderFields(), isSet)
-	if equivalent == "" || isLegacy {
-		return nil
-	}
-	return map[string]record.Value{FieldSchedule: record.Text(equivalent)}
 }

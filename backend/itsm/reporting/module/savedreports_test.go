@@ -50,29 +50,14 @@ func TestAScheduledReportOfAnyKindIsMailedWithItsOptions(t *testing.T) {
 	}
 }
 
-func TestAReportThatAnOlderLeaderWouldMisreadGetsAScheduleThatItSkips(t *testing.T) {
+func TestAReportKeepsTheScheduleThatWasChosen(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	assertSchedule := func(id, want string) {
-		t.Helper()
+	for schedule, period := range map[string]string{"last_month": "last_month", "monthly": "last_month", "weekly": "last_week"} {
+		id := p.Create(t, "report", apptest.Fields{"title": schedule, "figure": "mttr", "report_top": 10, "report_schedule": schedule})
 		state := p.Desk().Records().Get(uuid.MustParse(id))
-		if values := state.Fields[reporting.FieldSchedule].Values; len(values) != 1 || values[0].Value.AsText() != want {
-			t.Errorf("the schedule has %d values and shows %q, want only %q", len(values), state.Text(reporting.FieldSchedule), want)
+		if got := state.Text(reporting.FieldSchedule); got != schedule || reporting.SchedulePeriod(state) != period {
+			t.Errorf("%s is stored as %s, for the period %s", schedule, got, reporting.SchedulePeriod(state))
 		}
-	}
-	id := p.Create(t, "report", apptest.Fields{"title": "Plain", "figure": "created", "report_schedule": "last_month"})
-	assertSchedule(id, "last_month")
-	p.Set(t, id, "report_top", 10)
-	assertSchedule(id, "monthly")
-	chooseMondays := func() { // like the form, it names the value that it replaces
-		shown := p.Desk().Records().Get(uuid.MustParse(id)).Origin(reporting.FieldSchedule).Edit.String()
-		p.CommitEdit(t, id, apptest.Fields{"op": "set", "field": "report_schedule", "value": "last_week", "seen": []string{shown}})
-	}
-	chooseMondays()
-	assertSchedule(id, "weekly")
-	chooseMondays()
-	assertSchedule(id, "weekly")
-	for field, value := range map[string]string{"report_from": "2026-01-01", "figure": "mttr", "figure_by": "customer"} {
-		assertSchedule(p.Create(t, "report", apptest.Fields{"title": field, field: value, "report_schedule": "last_month"}), "monthly")
 	}
 }
 

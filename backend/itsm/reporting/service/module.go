@@ -20,7 +20,6 @@ func Module() desk.Module {
 		Workflows: reporting.Workflows(),
 		Rules: map[string]desk.KindRules{
 			reporting.KindImprovement: {Objection: improvementObjection, Starts: map[string]string{reporting.Proposed: reporting.UnderWay}},
-			reporting.KindReport:      {Derived: reporting.DeriveSchedule, Normalised: []string{reporting.FieldSchedule}},
 		},
 		Facts: map[string]func(*desk.FactContext, *metrics.Fact) error{reporting.KindMeasurement: measurementFact},
 	}

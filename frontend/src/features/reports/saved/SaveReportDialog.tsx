@@ -51,7 +51,7 @@ const emptyPeriods: Record<string, string[]> = {
   quarterly: ['today', 'month', 'quarter'],
 };
 
-/** The program stores these schedules under a second key if a report uses options that older releases do not know. */
+/** A saved report may hold these schedules under a second key. */
 const offeredSchedules: Record<string, string> = { weekly: 'last_week', monthly: 'last_month' };
 
 /** The schedule that is suggested for a period. Any other period is sent monthly. */
