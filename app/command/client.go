@@ -104,17 +104,11 @@ func hasSite(folder string) bool {
 
 // awaitCommit waits until the Raft cluster has decided the command's edits, so that the next command sees them committed and numbered.
 // After the --wait time it only prints a notice, because nothing is lost; with --wait 0 it checks nothing. It fails if the leader refused
-// an edit, if the edits stay pending and the user is inactive, or if --wait is out of range.
+// an edit, or if the edits stay pending and the user is inactive.
 func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 	seconds := int(e.wait.Seconds())
 	if seconds == 0 {
 		return nil
-	}
-	if !isValidWait(e.wait) {
-		return fault.New(
-			fault.Invalid, "command.wait",
-			i18n.T("command.waitInvalid", "--wait must be between 0 and 10m. The edits were saved, but may not be committed yet."),
-		)
 	}
 	request := map[string]any{"seconds": seconds}
 	if conn.mark != nil {
@@ -141,14 +135,8 @@ func (e *environment) awaitCommit(ctx context.Context, conn *client) error {
 	return nil
 }
 
-// maxWaitSeconds is the longest wait that the API accepts.
-const maxWaitSeconds = 600
-
-// isValidWait reports whether a timeout, truncated to whole seconds, is between 0 and maxWaitSeconds.
-func isValidWait(wait time.Duration) bool {
-	seconds := int(wait.Seconds())
-	return seconds >= 0 && seconds <= maxWaitSeconds
-}
+// maxWait is the longest wait that the API accepts.
+const maxWait = 10 * time.Minute
 
 var unreadableResponse = i18n.T("command.unreadableResponse", "The response from Holdfast could not be read.")
 

@@ -20,7 +20,7 @@ func TestHelpAndErrorsAreTranslatedExceptForScripts(t *testing.T) {
 		"list --limit x":       "„x“ ist kein gültiger Wert für --limit. --limit muss eine ganze Zahl sein.",
 		"import --help":        "--answer KEY=VALUE",
 		"restore nofile":       "Ergänzen Sie --recovery-key",
-		"version --wait 20m":   "--wait wurde ignoriert",
+		"version --wait 20m":   "--wait muss zwischen 0 und 10m liegen",
 		"bundle export":        "Aufruf: holdfast bundle export FILE",
 		"list incident":        "enthält keinen Standort",
 		"list incident --json": "contains no site",

@@ -11,7 +11,6 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	reportingservice "holdfast/backend/itsm/reporting/service"
 )
 
 // reportCommand builds "holdfast report", which prints a metric, saves it or the service report as a file, or lists all metrics if none
@@ -38,14 +37,6 @@ func (e *environment) reportCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := checkReportFlags(c, len(args) > 0, file); err != nil {
 				return err
-			}
-			warnOfIgnoredReportFlags(e, c, len(args) > 0, file)
-			if file != "" {
-				explain, *queryFlags["row"] = false, ""
-			}
-			if reportingservice.GroupingsConflict(by) {
-				by = by[len(by)-1:] // as with any other repeated flag
-				e.stderr().warn(reportingservice.IgnoredGroupingsWarning(by[0]))
 			}
 			query := url.Values{
 				"where": where, "by": {strings.Join(by, ",")}, "explain": {strconv.FormatBool(explain)},
@@ -139,35 +130,7 @@ func (e *environment) reportCommand() *cobra.Command {
 // reportParameters has the API parameters whose flags have another name.
 var reportParameters = map[string]string{"search": "q"}
 
-// warnOfIgnoredReportFlags warns about the flags that have no effect, but that scripts may pass anyway. named says that the user named a
-// report, and file is the value of --out.
-func warnOfIgnoredReportFlags(e *environment, c *cobra.Command, named bool, file string) {
-	var ignored []string
-	var winner string
-	switch {
-	case !named:
-		ignored = []string{"from", "to", "period", "by", "statistic", "row", "where", "explain", "csv", "out"}
-	case strings.EqualFold(filepath.Ext(file), ".csv"):
-		ignored, winner = []string{"explain", "row"}, "out"
-	case file != "":
-		ignored, winner = []string{"explain", "row", "csv"}, "out"
-	case e.asCSV && e.asJSON:
-		ignored, winner = []string{"json"}, "csv"
-	}
-	for _, name := range ignored {
-		switch {
-		case !c.Flags().Changed(name):
-		case named:
-			e.stderr().warn(i18n.T("command.flagIgnoredWith", "--{{.flag}} is ignored with --{{.other}}.", "flag", name, "other", winner))
-		default:
-			e.stderr().warn(i18n.T(
-				"command.flagIgnoredWithoutReport", "--{{.flag}} is ignored without the name of a report.", "flag", name,
-			))
-		}
-	}
-}
-
-// checkReportFlags refuses the other flags that would have no effect.
+// checkReportFlags refuses the flags that would have no effect. named says that the user named a report, and file is the value of --out.
 func checkReportFlags(c *cobra.Command, named bool, file string) error {
 	const op = "command.report"
 	var unusable []string
@@ -175,12 +138,16 @@ func checkReportFlags(c *cobra.Command, named bool, file string) error {
 	case !named:
 		unusable = []string{
 			"kind", "field", "date", "percentile", "top", "target", "with", "search", "column", "compare", "earlier", "fields", "title",
-			"chart", "sections", "comment", "denominator",
+			"chart", "sections", "comment", "denominator", "from", "to", "period", "by", "statistic", "row", "where", "explain", "csv",
+			"out",
 		}
 	case file == "":
 		unusable = []string{"title", "chart", "sections", "comment"}
 	default:
-		unusable = []string{"column", "earlier", "fields", "denominator"}
+		unusable = []string{"column", "earlier", "fields", "denominator", "explain", "row"}
+		if !strings.EqualFold(filepath.Ext(file), ".csv") {
+			unusable = append(unusable, "csv")
+		}
 	}
 	for _, name := range unusable {
 		switch {

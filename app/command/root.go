@@ -96,9 +96,6 @@ func Execute(ctx context.Context, p Program, args []string) int {
 	root.SetErr(p.Stderr)
 	err := root.ExecuteContext(ctx)
 	if err == nil {
-		if !isValidWait(e.wait) {
-			e.stderr().println(i18n.T("command.waitIgnored", "Warning: --wait was ignored, because it must be between 0 and 10m."))
-		}
 		return ExitDone
 	}
 	// the user interrupted it; an error with its own message is more informative
@@ -176,6 +173,9 @@ func (e *environment) rootCommand() *cobra.Command {
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(c *cobra.Command, _ []string) error {
 			e.flags = c.Flags()
+			if e.wait < 0 || e.wait > maxWait {
+				return usageError{i18n.T("command.waitInvalid", "--wait must be between 0 and 10m.")}
+			}
 			return prepareDataFolder(e, c)
 		},
 		Args: func(_ *cobra.Command, args []string) error {

@@ -32,19 +32,14 @@ func downloadReport(
 	if err := reportingservice.CheckReportOptions(reportingservice.KnownMetrics(r), in.Name, in.ReportParams, in.DrillDown); err != nil {
 		return nil, err
 	}
-	warnings := reportingservice.DropIgnoredOptions(
-		reportingservice.KnownMetrics(r), in.Name, &in.ReportParams, &in.DrillDown, localizer.Text,
-	)
-	if in.Explain && in.Format != "pdf" && in.Name != reportingservice.ServiceReport {
-		records, err := downloadRecords(ctx, r, in, localizer)
-		return web.WithWarnings(records, warnings...), err
+	if in.Explain && (in.Format == "pdf" || in.Name == reportingservice.ServiceReport) {
+		return nil, reportingservice.InvalidReport(i18n.T(
+			"reporting.explainNotApplicable", "Only the CSV or XLSX file of a single metric can list its records. Leave out explain.",
+		))
 	}
 	if in.Explain {
-		warnings = append(warnings, localizer.Text(i18n.T(
-			"reporting.explainIgnored", "Explain is ignored, because only the CSV or XLSX file of a single metric can list its records.",
-		)))
+		return downloadRecords(ctx, r, in, localizer)
 	}
 	file, missing, err := reportingservice.WriteReport(ctx, r, in, localizer)
-	warnings = append(warnings, missing.Warning(localizer.Locale))
-	return web.WithWarnings(web.DownloadBytes(file.Media, file.Name, file.Content), warnings...), err
+	return web.WithWarnings(web.DownloadBytes(file.Media, file.Name, file.Content), missing.Warning(localizer.Locale)), err
 }

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"context"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -33,6 +34,6 @@ func (in *reportInput) Resolve(ctx huma.Context) []error {
 // resolveGroupings accepts a repeated "by" as well as a list.
 func resolveGroupings(ctx huma.Context, params *reportingservice.ReportParams) []error {
 	address := ctx.URL()
-	params.SetGroupings(address.Query()["by"])
+	params.By = strings.Join(address.Query()["by"], ",")
 	return nil
 }

@@ -98,7 +98,7 @@ func TestReportOptions(t *testing.T) {
 		"sum?kind=asset&field=status":     "These records have: price",
 		"created?kind=asset":              "use a filter such as kind=incident",
 		"mttr?percentile=90":              "Leave out the percentile",
-		"mttr?statistic=p90":              "The statistic is ignored",
+		"mttr?statistic=p90":              "Leave out the statistic",
 		"sla?target=4h":                   "in the unit of its metric, such as 95 %.",
 		"created?with=sla&by=team,status": "allows only one grouping",
 

@@ -2,8 +2,6 @@ package module_test
 
 import (
 	"encoding/csv"
-	"net/http"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -54,26 +52,23 @@ func TestAvailabilitySaysWhenItCoversOnlyPartOfThePeriod(t *testing.T) {
 	}
 }
 
-func TestAnOptionWithoutEffectIsIgnoredWithAWarning(t *testing.T) {
+func TestAnOptionWithoutEffectIsRefused(t *testing.T) {
 	p := siteWithTwoQuarters(t)
-	for _, c := range [][2]string{
-		{"created?by=team", "statistic=p90"}, {"count?kind=incident", "statistic=mean"}, {"cost/file?format=csv", "statistic=mean"},
-		{"created?by=team", "row=-"}, {"created?by=team", "offset=1&limit=1"}, {"created/file?format=csv", "row=1"},
-		{"service/file?format=csv", "by=team"}, {"service/file?format=csv", "explain=true"},
-		{"created?from=2026-01-01&to=2026-12-01", "period=7d"},
-		{"created?by=week", "by=month"}, {"created?by=team", "by=Team"}, {"created?by=team", "by=status&by=priority"},
+	for query, want := range map[string]string{
+		"created?statistic=p90": "Leave out the statistic", "count?statistic=mean": "Leave out the statistic",
+		"cost/file?format=csv&statistic=mean": "Leave out the statistic", "service/file?format=csv&by=team": "Leave out the grouping",
+		"created?by=team&row=-": "Add explain", "created?offset=1&limit=1": "Add explain", "created/file?format=csv&row=1": "Add explain",
+		"service/file?format=csv&explain=true": "Leave out explain", "created/file?explain=true": "Leave out explain",
+		"created?by=week&by=month": "at most one is by time", "created?by=team&by=status&by=priority": "at most two groupings",
 	} {
-		plain, got := p.Request(t, http.MethodGet, "/reports/"+c[0], nil), p.Request(t, http.MethodGet, "/reports/"+c[0]+"&"+c[1], nil)
-		warnings := regexp.MustCompile(`,"warnings":\[.*?\]`)
-		if got.Code != http.StatusOK || warnings.ReplaceAllString(got.Body.String(), "") != plain.Body.String() {
-			t.Errorf("%s: %d %.300s, want %.300s", c, got.Code, got.Body, plain.Body)
-		}
-		if !strings.Contains(got.Header().Get("Holdfast-Warning")+warnings.FindString(got.Body.String()), "ignored") {
-			t.Errorf("%s gives no warning", c)
+		if status, body := p.Fetch(t, "/reports/"+query); status/100 != 4 || !strings.Contains(string(body), want) {
+			t.Errorf("%s: %d %.300s, want a refusal with %q", query, status, body, want)
 		}
 	}
-	document := p.Request(t, http.MethodGet, "/reports/created/file?explain=true", nil)
-	apptest.AssertContains(t, document.Header().Get("Content-Type")+document.Header().Get("Holdfast-Warning"), "application/pdf", "ignored")
+	const bothEnds = "/reports/created?from=2026-01-01&to=2026-12-01"
+	if got, want := p.Body(t, bothEnds+"&period=7d"), p.Body(t, bothEnds); got != want {
+		t.Errorf("from and to do not replace both ends of a period: %s, want %s", got, want)
+	}
 	unknownRow := p.Body(t, "/reports/created?by=priority&explain=true&row=9")
 	apptest.AssertContains(t, unknownRow, `"warnings":["This report has no row`, `"definition"`)
 	apptest.AssertOmits(t, unknownRow, `"records"`)

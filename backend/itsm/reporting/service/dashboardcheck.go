@@ -34,13 +34,7 @@ func checkDashboard(ctx context.Context, r *site.ReadContext, dashboard metrics.
 		return err
 	}
 	for i, tile := range dashboard.Tiles {
-		report, err := CheckedReport(
-			ctx, r, tile.Figure, TileParams(tile, dashboard.Period), DrillDown{}, localizer,
-		)
-		if err == nil && len(report.Warnings) > 0 { // a tile has no place to show that an option is ignored
-			err = InvalidReport(i18n.Verbatim(report.Warnings[0]))
-		}
-		if err != nil {
+		if _, err := CheckedReport(ctx, r, tile.Figure, TileParams(tile, dashboard.Period), DrillDown{}, localizer); err != nil {
 			return fault.New(fault.CodeOf(err), "api.saveDashboard", i18n.T(
 				"reporting.invalidTile", "Tile {{.position}} ({{.name}}) cannot be calculated. {{.reason}}",
 				"position", i+1, "name", cmp.Or(tile.Title, tile.Figure), "reason", fault.MessageOf(err),

@@ -60,7 +60,7 @@ func (b *reportBuilder) runDivisor(ctx context.Context, d divisor) (*ratio, erro
 		d.params.Period, d.params.From, d.params.To, d.params.Compare = b.params.Period, b.params.From, b.params.To, b.params.Compare
 	}
 	r := &ratio{dividend: b, divisor: NewReportBuilder(b.ReadContext, b.cached, d.params, b.localizer)}
-	invalid := CheckReportOptions(KnownMetrics(b.ReadContext), d.name, d.params, DrillDown{})
+	invalid := checkQuery(KnownMetrics(b.ReadContext), d.name, d.params)
 	if err := cmp.Or(invalid, r.divisor.ApplySubject(d.name)); err != nil {
 		return nil, err
 	}

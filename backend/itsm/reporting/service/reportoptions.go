@@ -15,22 +15,36 @@ const opReport = "api.report"
 // InvalidReport returns the fault.Invalid error for a parameter of a report.
 func InvalidReport(message i18n.Text) error { return fault.New(fault.Invalid, opReport, message) }
 
-// CheckReportOptions rejects an unknown metric, and options that would have no effect, so that nobody misreads the result. Those that
-// scripts may pass anyway are left to DropIgnoredOptions.
+// CheckReportOptions rejects an unknown metric, and options that would have no effect, so that nobody misreads the result.
 func CheckReportOptions(known metrics.Catalogue, name string, params ReportParams, drillDown DrillDown) error {
+	if err := checkQuery(known, name, params); err != nil {
+		return err
+	}
+	switch {
+	case params.Statistic != "" && !usesStatistic(known, strings.ToLower(name), params.With):
+		return InvalidReport(i18n.T("reporting.statisticNotApplicable", "Only time metrics have a statistic. Leave out the statistic."))
+	case name == ServiceReport && params.By != "":
+		return InvalidReport(i18n.T("reporting.groupingNotApplicable", "The service report has its own groupings. Leave out the grouping."))
+	case drillDown.Denominator && !(drillDown.Explain && isRatio(params.With)):
+		return InvalidReport(i18n.T(
+			"reporting.denominatorNeedsRatio", "Denominator selects the records behind a ratio. Add explain and a ratio, or leave it out.",
+		))
+	case !drillDown.Explain && drillDown != DrillDown{}:
+		return InvalidReport(i18n.T(
+			"reporting.needsExplain",
+			"Row, column, earlier, offset and limit select the records behind a report. Add explain, or leave them out.",
+		))
+	}
+	return nil
+}
+
+// checkQuery rejects an unknown metric, and options that contradict it, in a report or its denominator.
+func checkQuery(known metrics.Catalogue, name string, params ReportParams) error {
 	isField := func(by string) bool {
 		_, isInterval := intervalNamed(by)
 		return !isInterval && !strings.Contains(by, ":")
 	}
 	switch {
-	case !drillDown.Explain && (drillDown.Column != "" || drillDown.Earlier):
-		return InvalidReport(i18n.T(
-			"reporting.needsExplain", "Column and earlier select the records behind a report. Add explain, or leave them out.",
-		))
-	case drillDown.Denominator && !(drillDown.Explain && isRatio(params.With)):
-		return InvalidReport(i18n.T(
-			"reporting.denominatorNeedsRatio", "Denominator selects the records behind a ratio. Add explain and a ratio, or leave it out.",
-		))
 	case params.Top > 0 && !slices.ContainsFunc(groupingNames(params.By), isField):
 		return InvalidReport(i18n.T("reporting.topNeedsGrouping", "To show only the top groups, group the report by a field."))
 	case !isAggregate(name) && params.Kind+params.Field+params.Date != "":

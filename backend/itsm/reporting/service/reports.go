@@ -2,7 +2,6 @@ package service
 
 import (
 	"context"
-	"strings"
 
 	"holdfast/backend/service/metrics"
 	"holdfast/backend/site"
@@ -39,14 +38,6 @@ func GetProgress(_ context.Context, r *site.ReadContext) (ReportProgress, error)
 	return ReportProgress{Done: done * visible / total, Total: visible}, nil
 }
 
-// SetGroupings sets By from several lists. If they conflict, the first one counts, as with any other repeated parameter.
-func (p *ReportParams) SetGroupings(by []string) {
-	if p.hasIgnoredGroupings = GroupingsConflict(by); p.hasIgnoredGroupings {
-		by = by[:1]
-	}
-	p.By = strings.Join(by, ",")
-}
-
 // CheckedReport validates the request's options and computes the named metric.
 func CheckedReport(
 	ctx context.Context, r *site.ReadContext, name string, params ReportParams, drill DrillDown, localizer site.Localizer,
@@ -54,10 +45,5 @@ func CheckedReport(
 	if err := CheckReportOptions(KnownMetrics(r), name, params, drill); err != nil {
 		return Report{}, err
 	}
-	warnings := DropIgnoredOptions(
-		KnownMetrics(r), name, &params, &drill, localizer.Text,
-	)
-	report, err := ComputeReport(ctx, r, name, params, drill, localizer)
-	report.Warnings = append(warnings, report.Warnings...)
-	return report, err
+	return ComputeReport(ctx, r, name, params, drill, localizer)
 }

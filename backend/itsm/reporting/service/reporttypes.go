@@ -136,8 +136,6 @@ type ReportParams struct {
 	Compare    bool   `query:"compare" doc:"adds the previous period's value to each row"`
 	Target     string `query:"target" doc:"a value to compare with, such as 95 %, 4 h or >= 20"`
 	With       string `query:"with" doc:"a second metric over the same period, filters and grouping, such as resolved beside created; or a denominator with its own options, such as percent_of:created?where=priority=1 or per:count?kind=asset&period=all"`
-
-	hasIgnoredGroupings bool // the request repeated "by" with values that conflict
 }
 
 // DrillDown selects the contributing records to return with a report.

@@ -2,6 +2,8 @@ import type { MetricView } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { ratioOf } from './builder/ratio';
 
+const aggregates = ['count', 'distinct', 'sum', 'average', 'median', 'percentile'];
+
 /**
  * Returns the query with the options reset that the backend would reject: a period next to a date range, and a statistic or period that
  * the metric does not support. With a second metric, the statistic may belong to that one.
@@ -12,10 +14,11 @@ export function withSupportedOptions<Q extends ReportQuery>(
   metric?: Pick<MetricView, 'timed' | 'periodic'>,
 ): Q {
   const hasDateRange = (query.from ?? '') + (query.to ?? '') !== '';
+  const isUntimed = metric === undefined ? aggregates.includes(query.figure) : !metric.timed;
   return {
     ...query,
     ...(hasDateRange && { period: 'all' }),
-    ...(metric?.timed === false && ((query.with ?? '') === '' || ratioOf(query) !== undefined) && { statistic: '' }),
+    ...(isUntimed && ((query.with ?? '') === '' || ratioOf(query) !== undefined) && { statistic: '' }),
     ...(metric?.periodic === false && { period: 'today', from: '', to: '' }),
   };
 }

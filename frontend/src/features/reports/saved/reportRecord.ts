@@ -6,6 +6,9 @@ import { findScopeId, scopes } from '../scopes';
 /** Takes the place of a metric's name for the service report, which is stored without a metric. */
 export const serviceReport = 'service';
 
+/** The service report stores its sections as its grouping, and has no use for any other. */
+const sectionChoices = ['service', 'customer', 'none'];
+
 /** Each option of a query with the field of a saved report that holds it. */
 const storedOptions = [
   ['by', 'figure_by'],
@@ -60,6 +63,7 @@ export function queryOf(record: ReportRecord): ReportQuery {
   return fromSearch({
     ...Object.fromEntries(storedOptions.map(([option, field]) => [option, text(field)])),
     figure: text('figure') || serviceReport,
+    ...(text('figure') === '' && !sectionChoices.includes(text('figure_by')) && { by: '' }),
     period: text('figure_period') || (schedulePeriods[text('report_schedule')] ?? '30d'),
     where: [
       ...asList(valueOf(record, 'figure_where')),
