@@ -44,8 +44,6 @@ type firstSiteInput struct {
 		Encrypt  *bool  `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, HOLDFAST_PASSPHRASE or the keyring; by default, a desktop is encrypted if its keyring works"`
 		Zone     string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's"`
 		Currency string `json:"currency,omitempty" doc:"the base currency, such as USD; EUR by default and in the sample organisation"`
-		// BerlinCalendar gives scripts the calendar with which sites of earlier releases began.
-		BerlinCalendar bool `json:"berlinCalendar,omitempty" doc:"start with Berlin business hours and German public holidays"`
 		// Passphrase is required at every start.
 		Passphrase string `json:"passphrase,omitempty" doc:"unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters"`
 		// Language applies to the site's initial content. Each user chooses the interface language separately.
@@ -158,7 +156,7 @@ func (s *routes) confirmSecrets(ctx context.Context, _ *web.None) (*web.Body[emp
 func (s *routes) createSite(ctx context.Context, in *firstSiteInput) (*web.Body[Setup], error) {
 	recoveryCode, err := s.program.CreateSite(ctx, site.SiteOptions{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter,
-		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
+		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone,
 		Encrypt: isTrue(in.Body.Encrypt), NoEncryption: isFalse(in.Body.Encrypt), Passphrase: in.Body.Passphrase, Keep: in.Keep,
 		Language: string(in.Body.Language), Currency: in.Body.Currency,
 	})

@@ -78,7 +78,7 @@ func addNodeFlags(e *environment, c *cobra.Command) *nodeOptions {
 			languageChoices(),
 		),
 	)
-	addZoneFlags(e, c, &o.site.Zone, &o.site.BerlinCalendar)
+	addZoneFlag(e, c, &o.site.Zone)
 	addCurrencyFlag(e, c, &o.site.Currency)
 	e.stringFlag(c, &o.invite, "join", i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster"))
 	addDeviceNameFlag(e, c, &o.site.Device)

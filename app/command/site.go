@@ -26,7 +26,7 @@ import (
 // recovery key.
 func (e *environment) initCommand() *cobra.Command {
 	var site, name, person, device, language, zone, currency, keyFile string
-	var starter, sample, berlin bool
+	var starter, sample bool
 	var tickets, seed uint32
 	c := &cobra.Command{
 		Use: "init", Short: e.text(i18n.T("command.initShort", "Create a site on this device")), Args: noArgs,
@@ -38,7 +38,7 @@ func (e *environment) initCommand() *cobra.Command {
 				var setup api.Setup
 				err := conn.call(c.Context(), http.MethodPost, "/setup/site", e.withEncryptionChoice(map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample,
-					"language": language, "tickets": tickets, "seed": seed, "zone": zone, "berlinCalendar": berlin, "currency": currency,
+					"language": language, "tickets": tickets, "seed": seed, "zone": zone, "currency": currency,
 				}), &setup)
 				if err != nil {
 					return err
@@ -49,12 +49,10 @@ func (e *environment) initCommand() *cobra.Command {
 						setup.Site.Code, "folder", setup.DataFolder,
 					))
 					w.println(i18n.T("command.siteZone", "Its time zone is {{.zone}}.", "zone", setup.Zone))
-					if !berlin {
-						w.println(i18n.T(
-							"command.siteNoHolidays",
-							"Its office calendar has no public holidays yet. Import them from an .ics file under Configuration.",
-						))
-					}
+					w.println(i18n.T(
+						"command.siteNoHolidays",
+						"Its office calendar has no public holidays yet. Import them from an .ics file under Configuration.",
+					))
 					if sample && !starter {
 						w.println(i18n.T(
 							"command.siteStarterAdded", "The starter pack was added too, because the sample data uses its services.",
@@ -83,7 +81,7 @@ func (e *environment) initCommand() *cobra.Command {
 			languageChoices(),
 		),
 	)
-	addZoneFlags(e, c, &zone, &berlin)
+	addZoneFlag(e, c, &zone)
 	addCurrencyFlag(e, c, &currency)
 	e.boolFlag(c, &starter, "starter", i18n.T("command.starterFlag", "add the starter pack of services, teams and articles"))
 	e.boolFlag(c, &sample, "sample", i18n.T(

@@ -12,14 +12,10 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// addZoneFlags defines --zone, a new site's time zone, and --berlin-calendar, which starts the site with Berlin office hours and German
-// public holidays.
-func addZoneFlags(e *environment, c *cobra.Command, zone *string, berlin *bool) {
+// addZoneFlag defines --zone, a new site's time zone.
+func addZoneFlag(e *environment, c *cobra.Command, zone *string) {
 	e.stringFlag(c, zone, "zone", i18n.T(
 		"command.zoneFlag", "time zone of a new site, such as Pacific/Auckland (default: this computer's)",
-	))
-	e.boolFlag(c, berlin, "berlin-calendar", i18n.T(
-		"command.berlinFlag", "start a new site with Berlin office hours and German public holidays",
 	))
 }
 

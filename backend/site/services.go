@@ -27,7 +27,7 @@ type SiteOptions struct {
 	Device             string // the device's name; defaults to the computer's name
 	Zone               string // the site's IANA time zone; this computer's when empty
 	Currency           string // the base currency; EUR when empty, and in the sample organisation
-	BerlinCalendar     bool   // keep the example calendar, with Berlin office hours and German holidays
+	BerlinCalendar     bool   // for tests: keep the example calendar, with Berlin office hours and German holidays
 	Starter, Sample    bool
 	Tickets            int    // if positive, generate the sample organisation with this many past tickets
 	Seed               uint32 // the random seed of those tickets

@@ -34,7 +34,6 @@ func startNodes(t *testing.T, program string) *cluster {
 		node.args = []string{"node", "--listen", porttest.Reserve(t)}
 		if i == 0 {
 			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
-			node.args = append(node.args, "--berlin-calendar")
 		} else {
 			node.args = append(node.args, "--join", c.nodes[0].inviteOverAPI(t, "node"))
 		}

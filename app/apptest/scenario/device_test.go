@@ -174,7 +174,7 @@ func (d *device) resume(t *testing.T) {
 func initSite(t *testing.T, code, person string, more ...string) string {
 	t.Helper()
 	folder := filepath.Join(t.TempDir(), "data")
-	args := []string{"init", "--data", folder, "--site", code, "--name", "Office " + code, "--person", person, "--berlin-calendar"}
+	args := []string{"init", "--data", folder, "--site", code, "--name", "Office " + code, "--person", person}
 	mustRun(t, append(args, more...)...)
 	return folder
 }

@@ -104,10 +104,10 @@ func TestADueTimeIsExplainedAsJSON(t *testing.T) {
 func TestADueTimeByTheConfigurationOfASite(t *testing.T) {
 	t.Parallel()
 	data := filepath.Join(t.TempDir(), "data")
-	mustRun(t, "--data", data, "init", "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--berlin-calendar")
+	mustRun(t, "--data", data, "init", "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--zone", "Europe/Berlin")
 	for _, folder := range []string{data, filepath.Join(data, "configuration.git")} {
-		got := mustRunJSON[dueTimeExplanation](t, explainArgs(folder, "office", "2026-12-24T10:00", "6h")...)
-		if got.Due != "2026-12-28T12:00:00+01:00" || len(got.Version) != 40 {
+		got := mustRunJSON[dueTimeExplanation](t, explainArgs(folder, "office", "2026-12-18T14:00", "6h")...)
+		if got.Due != "2026-12-21T10:00:00+01:00" || len(got.Version) != 40 {
 			t.Errorf("by %s: due %s, version %q", folder, got.Due, got.Version)
 		}
 	}

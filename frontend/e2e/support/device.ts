@@ -41,7 +41,7 @@ export class Device {
     return new Device(
       name,
       join(parent, name),
-      ['node', '--listen', address, '--bootstrap', '--cluster', 'Works', '--site', siteCode, '--berlin-calendar'],
+      ['node', '--listen', address, '--bootstrap', '--cluster', 'Works', '--site', siteCode],
       program,
     );
   }
@@ -123,7 +123,6 @@ export class Device {
       'Lyon office',
       '--person',
       person,
-      '--berlin-calendar',
       ...flags,
     );
     return this;
