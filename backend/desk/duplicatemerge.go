@@ -68,8 +68,6 @@ type Merge struct {
 	Take []string
 	// Note is added to the survivor if its kind has notes.
 	Note string
-	// Plain merges only values and links, which a leader before 0.4 understands. Nothing follows, and there is no undo.
-	Plain bool
 }
 
 // MergeDrafts returns the action that archives a duplicate and gives the survivor the values that it lacks, as far as the actor could enter
@@ -104,17 +102,11 @@ func (d *Desk) MergeDrafts(m Merge) ([]record.Draft, error) {
 		part.IsEffect = len(drafts) > 1
 		drafts, gained = append(drafts, part), gained[size:]
 	}
-	if m.Plain {
-		drafts = append(drafts, copiedLinks(records, m)...)
-	}
 	return AsOneAction(drafts), cmp.Or(err, records.Err())
 }
 
 // mergeMarks returns the mutations by which the leader follows up a merge: those of the duplicate, and those for each edit of the survivor.
 func mergeMarks(d *Desk, m Merge) (ofDuplicate, ofSurvivor []record.Mutation, err error) {
-	if m.Plain {
-		return nil, nil, nil
-	}
 	choice, err := d.ChooseSuccessor(m.Actor, m.Duplicate, m.Survivor.ID, succession.Everything)
 	history, _ := d.History(m.Duplicate.ID)
 	seen := m.Duplicate.SeenAll()
@@ -122,29 +114,6 @@ func mergeMarks(d *Desk, m Merge) (ofDuplicate, ofSurvivor []record.Mutation, er
 		seen = append(seen, history[i].Edit)
 	}
 	return []record.Mutation{choice, carriedMutation(m.Duplicate, seen)}, []record.Mutation{mergeMark(m.Duplicate, m.Survivor)}, err
-}
-
-// copiedLinks returns the edits that link the survivor to the records which hold a link to the duplicate. Check Err afterwards.
-func copiedLinks(records *RecordCache, m Merge) (drafts []record.Draft) {
-	d := records.desk
-	links, err := d.Links(m.Duplicate)
-	records.Fail(err)
-	own, err := d.Links(m.Survivor)
-	records.Fail(err)
-	for _, l := range links {
-		holder, other, value := m.Survivor, records.Get(l.To), record.Link{As: l.As, To: l.To}.Value()
-		if other == nil || other.ID == holder.ID || slices.Contains(own, l) || hasElement(m.Duplicate, record.FieldLinks, value) {
-			continue
-		}
-		if linkType, _ := link.Of(l.As); isHeldByTarget(d, holder, other) {
-			holder, value = other, record.Link{As: linkType.Inverse, To: holder.ID}.Value()
-		}
-		draft, err := d.mergeDraft(m.Actor, holder, []record.Mutation{addition(holder, record.FieldLinks, value)})
-		records.Fail(err)
-		draft.Action, draft.IsEffect = "link", true
-		drafts = append(drafts, draft)
-	}
-	return drafts
 }
 
 // mergeDraft returns a person's edit of one of the two records, with the error for which it would be refused.

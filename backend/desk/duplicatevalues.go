@@ -144,7 +144,7 @@ func (d *Desk) mergedValues(m Merge) (gained, released []record.Mutation, err er
 // discardedValues returns the mutations by which the survivor remembers the unique values that lose in a merge, if its kind keeps them.
 func discardedValues(d *Desk, m Merge) (mutations []record.Mutation) {
 	kind, _ := d.Kinds().Kind(m.Survivor.Kind)
-	if _, keeps := kind.Field(succession.FieldDiscarded); !keeps || m.Plain {
+	if _, keeps := kind.Field(succession.FieldDiscarded); !keeps {
 		return nil
 	}
 	for _, field := range kind.Fields {

@@ -16,8 +16,6 @@ import (
 type MergeRequest struct {
 	Into string   `json:"into" format:"uuid" doc:"the record that is kept"`
 	Take []string `json:"take,omitempty" doc:"the fields in which the duplicate's value replaces that of the kept record"`
-	// Plain is desk.Merge.Plain.
-	Plain bool `json:"-"`
 }
 
 // MergePreview says what merging a duplicate would do.
@@ -64,7 +62,7 @@ func mergeOf(ctx context.Context, r *ReadContext, duplicate *record.State, in Me
 	}
 	note := i18n.T("merge.note", "Merged with a duplicate record: {{.record}}", "record", JoinNonEmpty(" · ", identifiers...))
 	return desk.Merge{
-		Actor: r.Actor, Duplicate: duplicate, Survivor: survivor, Take: in.Take, Note: i18n.For(language).Text(note), Plain: in.Plain,
+		Actor: r.Actor, Duplicate: duplicate, Survivor: survivor, Take: in.Take, Note: i18n.For(language).Text(note),
 	}, err
 }
 
