@@ -57,15 +57,7 @@ func (k MessageKey) uid() uint32 {
 	return 0
 }
 
-// MarshalJSON writes a UID as a number, which is what nodes of earlier releases read.
-func (k MessageKey) MarshalJSON() ([]byte, error) {
-	if uid := k.uid(); uid > 0 {
-		return json.Marshal(uid)
-	}
-	return json.Marshal(string(k))
-}
-
-// UnmarshalJSON reads a number or a string.
+// UnmarshalJSON reads a string, or the number as which stored bookmarks may hold a UID.
 func (k *MessageKey) UnmarshalJSON(raw []byte) error {
 	if *k = MessageKey(raw); k.uid() > 0 {
 		return nil

@@ -71,11 +71,8 @@ func Manual(language string) []Page {
 	return pages
 }
 
-// Lookup returns the page that has the given name, or that replaced the page of that name.
+// Lookup returns the page that has the given name.
 func Lookup(language, name string) (Page, bool) {
-	if current, renamed := formerNames[name]; renamed {
-		name = current
-	}
 	for _, page := range Manual(language) {
 		if page.Name == name {
 			return page, true

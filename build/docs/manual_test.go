@@ -102,15 +102,6 @@ func TestReleasedPageNamesStillOpenAPage(t *testing.T) {
 			t.Errorf("%s opens %q", name, page.Name)
 		}
 	}
-	pages := Manual("de")
-	for former, current := range formerNames {
-		if page, ok := Lookup("de", former); !ok || page.Name != current {
-			t.Errorf("%s opens %q, want %s", former, page.Name, current)
-		}
-		if slices.ContainsFunc(pages, func(p Page) bool { return p.Name == former }) {
-			t.Errorf("the former name %s hides a current page", former)
-		}
-	}
 	if _, ok := Lookup("en", "architecture"); ok {
 		t.Error("a page for contributors is in the manual")
 	}

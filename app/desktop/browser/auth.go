@@ -13,12 +13,8 @@ import (
 	"holdfast/backend/site"
 )
 
-// cookiePrefix starts the name of the token cookie. The port is appended, because browsers share cookies across the ports of a host and
-// several Holdfasts may run on one computer. The bare name, which earlier releases used, is accepted too.
-const cookiePrefix = "holdfast_token"
-
 // cookieName returns the name of the token cookie. It includes the port, because browsers share cookies between the ports of a host.
-func (g *authGuard) cookieName() string { return cookiePrefix + "_" + g.port }
+func (g *authGuard) cookieName() string { return "holdfast_token_" + g.port }
 
 // authGuard only passes on requests that carry the token, use a loopback host name and come from Holdfast's own pages.
 type authGuard struct {
@@ -90,12 +86,8 @@ func (g *authGuard) isAuthenticated(r *http.Request) bool {
 	if token, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
 		return g.isValidToken(token)
 	}
-	for _, name := range []string{g.cookieName(), cookiePrefix} {
-		if cookie, err := r.Cookie(name); err == nil && g.isValidToken(cookie.Value) {
-			return true
-		}
-	}
-	return false
+	cookie, err := r.Cookie(g.cookieName())
+	return err == nil && g.isValidToken(cookie.Value)
 }
 
 func (g *authGuard) isValidToken(token string) bool {

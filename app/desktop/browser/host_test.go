@@ -76,6 +76,9 @@ func TestRequestsNeedTheToken(t *testing.T) {
 	bearer := func(token string) func(*http.Request) {
 		return func(r *http.Request) { r.Header.Set("Authorization", "Bearer "+token) }
 	}
+	cookie := func(name func(port string) string) func(*http.Request) {
+		return func(r *http.Request) { r.AddCookie(&http.Cookie{Name: name(r.URL.Port()), Value: host.Token()}) }
+	}
 	for _, c := range []struct {
 		name, path string
 		change     func(*http.Request)
@@ -86,7 +89,8 @@ func TestRequestsNeedTheToken(t *testing.T) {
 		{"right token", "/", bearer(host.Token()), http.StatusOK},
 		{"token in the address", "/?token=" + host.Token(), nil, http.StatusSeeOther},
 		{"wrong token in the address", "/?token=wrong", nil, http.StatusUnauthorized},
-		{"cookie", "/", func(r *http.Request) { r.AddCookie(&http.Cookie{Name: "holdfast_token", Value: host.Token()}) }, http.StatusOK},
+		{"cookie", "/", cookie(func(port string) string { return "holdfast_token_" + port }), http.StatusOK},
+		{"cookie without the port", "/", cookie(func(string) string { return "holdfast_token" }), http.StatusUnauthorized},
 		{"foreign host name", "/", func(r *http.Request) { bearer(host.Token())(r); r.Host = "evil.example" }, http.StatusForbidden},
 		{"foreign host name, our port", "/", func(r *http.Request) {
 			bearer(host.Token())(r)

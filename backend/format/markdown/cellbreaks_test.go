@@ -41,7 +41,7 @@ func TestTheLinesOfACellInPlainText(t *testing.T) {
 		PlainText(source):                       "A | B\na\n  b <br> <br> | z",
 		Words(source):                           "A B a b <br> <br> z",
 		WithoutCellBreaks(source + "\n\nc<br>"): tableOf("a b `<br>` \\<br>") + "\n\nc<br>",
-		ForFile(source):                         tableOf("a <br>b `<br>` \\<br>"),
+		ForFile(source):                         source,
 	} {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)

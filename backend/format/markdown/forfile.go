@@ -28,8 +28,6 @@ func ForFile(source string) string {
 			}
 			if words.SoftLineBreak() {
 				insertions[done] = "  "
-			} else if words.HardLineBreak() && leadingBreak.MatchString(source[done:]) && source[done-1] != ' ' {
-				insertions[done] = " " // Older releases drop a CellBreak in a file, and would join the words around it.
 			}
 		}
 		return ast.WalkContinue, nil

@@ -32,3 +32,10 @@ func IsMentionAnswered(incident *record.State, person record.ID) bool {
 		return !isPage || !isAcknowledged
 	})
 }
+
+// IsPageFor reports whether a note of an incident records a page to a person. Such a note is backdated to when the page was due.
+func IsPageFor(incident *record.State, note, person record.ID) bool {
+	return slices.ContainsFunc(incident.Fields[trait.FieldNotes].Items, func(item record.Item) bool {
+		return item.ID == note && item.Value.AsNamed()[trait.ItemPaged].AsRef() == person
+	})
+}

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/engine/trait"
 	knowledgeservice "holdfast/backend/itsm/knowledge/service"
 	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/people/paging"
 	"holdfast/backend/itsm/ticket"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
@@ -130,7 +131,7 @@ func (in *inboxReader) messagesOf(state *record.State, follows bool, mentions re
 		if isMention && n.Author == (record.ID{}) && in.Extensions.IsMentionAnswered(state, in.me) {
 			continue
 		}
-		if isMention && n.On == 0 || in.isNews(state, n.Origin) {
+		if isMention && (n.On == 0 || paging.IsPageFor(state, n.Item, in.me)) || in.isNews(state, n.Origin) {
 			isAnswer := n.Occasion == notification.Reply && state.Ref(trait.FieldCaller) == in.me
 			events = append(events, event{Notice: n, id: n.Item, isMessage: true, isForMe: follows || isMention || isAnswer})
 		}

@@ -52,7 +52,6 @@ func unrecorded(pages []paging.Page) []paging.Page {
 // pageDraft returns the system edit that records pages of an unanswered incident and mentions the people paged. pages is not empty.
 func pageDraft(s *desk.RecordCache, pages []paging.Page) record.Draft {
 	mutations := backdatedNotes(s, pages)
-	mutations[len(mutations)-1].On = 0 // desktops of earlier releases do not announce a backdated note
 	for _, page := range paging.NewestPerPerson(pages) {
 		mutations = append(mutations, record.Mutation{
 			Op: record.OpAdd, Record: page.Incident, Field: trait.FieldMentioned, Value: record.Ref(page.Person),
