@@ -422,10 +422,12 @@ func (e *environment) doctorCommand() *cobra.Command {
 func (e *environment) versionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "version", Short: e.text(i18n.T("command.versionShort", "Show the version")), Args: noArgs,
-		RunE: func(*cobra.Command, []string) error {
-			return e.print(map[string]string{"version": e.Version}, func(w printer) { fmt.Fprintln(w, "holdfast", e.Version) })
-		},
+		RunE: func(*cobra.Command, []string) error { return e.printVersion() },
 	}
+}
+
+func (e *environment) printVersion() error {
+	return e.print(map[string]string{"version": e.Version}, func(w printer) { fmt.Fprintln(w, "holdfast", e.Version) })
 }
 
 // openapiCommand builds "holdfast openapi", which prints the OpenAPI document without opening a data folder.

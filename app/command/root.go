@@ -162,6 +162,7 @@ func technicalCause(err error) string {
 // optionally for a link or a bundle file.
 func (e *environment) rootCommand() *cobra.Command {
 	var ready string
+	var showVersion bool
 	var ack program.AckListener
 	root := &cobra.Command{
 		Use:   "holdfast",
@@ -176,6 +177,9 @@ func (e *environment) rootCommand() *cobra.Command {
 			if e.wait < 0 || e.wait > maxWait {
 				return usageError{i18n.T("command.waitInvalid", "--wait must be between 0 and 10m.")}
 			}
+			if showVersion {
+				return nil
+			}
 			return prepareDataFolder(e, c)
 		},
 		Args: func(_ *cobra.Command, args []string) error {
@@ -187,6 +191,9 @@ func (e *environment) rootCommand() *cobra.Command {
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
+			if showVersion {
+				return e.printVersion()
+			}
 			options := WindowOptions{
 				Data: e.data, Ready: ready, Keys: e.keys(), Ack: ack, Log: e.logger(), Language: e.Language,
 			}
@@ -197,6 +204,7 @@ func (e *environment) rootCommand() *cobra.Command {
 		},
 	}
 	e.stringFlag(root, &ready, "ready", i18n.T("command.windowReadyFlag", "file to write once the first screen is shown"))
+	e.boolFlag(root, &showVersion, "version", i18n.T("command.versionFlag", "show the version"))
 	addAckFlags(e, root, &ack)
 	root.PersistentFlags().StringVar(&e.data, "data", defaultDataFolder(), e.text(i18n.T("command.dataFlag", "data folder")))
 	root.PersistentFlags().
