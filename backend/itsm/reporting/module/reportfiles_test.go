@@ -2,6 +2,7 @@ package module_test
 
 import (
 	"encoding/csv"
+	"net/http"
 	"strings"
 	"testing"
 	"time"

@@ -2,7 +2,7 @@ import type { MetricView } from '@/bridge/api.gen';
 import type { ReportQuery } from '@/bridge/reports';
 import { ratioOf } from './builder/ratio';
 
-const aggregates = ['count', 'distinct', 'sum', 'average', 'median', 'percentile'];
+const aggregates = ['count', 'distinct', 'sum', 'average', 'median', 'percentile', 'minimum', 'maximum'];
 
 /**
  * Returns the query with the options reset that the backend would reject: a period next to a date range, and a statistic or period that
