@@ -59,7 +59,7 @@ func TestExportsUseTheLabelsOfTheScreen(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	builtIn := map[string]map[string]string{
 		"en": {"createdAt": "Created", "changedAt": "Updated", "kind": "Record type"},
-		"de": {"createdAt": "Erstellt", "changedAt": "Aktualisiert", "kind": "Datensatztyp"},
+		"de": {"createdAt": "Erstellt", "changedAt": "Geändert", "kind": "Datensatztyp"},
 	}
 	choices := 0
 	for _, kind := range apptest.Get[site.KindList](t, p, "/kinds").Kinds {

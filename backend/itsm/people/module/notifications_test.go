@@ -57,6 +57,12 @@ func TestQuietHoursHoldEverythingButPages(t *testing.T) {
 		got.News[0].Occasion != notification.Page {
 		t.Errorf("%+v", got)
 	}
+	waittest.For(t, "the backdated note of the page in Ben's inbox", func() (any, bool) {
+		items := apptest.Get[peopleservice.Inbox](t, asBen, "/inbox").Items
+		return items, slices.ContainsFunc(items, func(item peopleservice.InboxItem) bool {
+			return item.Record.ID == critical && item.Occasion == notification.Mention
+		})
+	})
 	o.Receive(t, mailtest.Message("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))
 	apptest.AssertContains(t, p.Desk().Records().Get(uuid.MustParse(critical)).Ref("assignee").String(), ben)
 	o.Clock.Advance(time.Hour)

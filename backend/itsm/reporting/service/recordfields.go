@@ -213,7 +213,7 @@ func (b *reportBuilder) listFields(kind *record.Kind) (fields []*field) {
 		fields = append(fields, title)
 	}
 	if kind.Has(trait.HasSLA) {
-		due := b.newField(query.OrderDue, i18n.T("api.columnDue", "Due"), typeDate)
+		due := b.newField(query.OrderDue, i18n.T("api.columnDue", "Next due"), typeDate)
 		due.number = func(_ *metrics.Facts, f *metrics.Packed) (int64, bool) {
 			row, _ := table.Row(f.ID)
 			return row.Due.Time().UnixMilli(), row.Due != 0
