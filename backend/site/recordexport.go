@@ -33,7 +33,7 @@ var (
 var builtInColumns = []TableColumn{
 	createdColumn,
 	updatedColumn,
-	{"due", i18n.T("api.columnDue", "Due")},
+	{"due", i18n.T("api.columnDue", "Next due")},
 	kindColumn,
 	{query.FacetSite, i18n.T("api.columnSite", "Site")},
 }
