@@ -10971,8 +10971,6 @@ export interface components {
             here: number;
         };
         FirstSiteInputBody: {
-            /** @description start with Berlin business hours and German public holidays */
-            berlinCalendar?: boolean;
             /** @description two to six capital letters or digits, starting with a letter; used in ticket numbers */
             code: string;
             /** @description the base currency, such as USD; EUR by default and in the sample organisation */
@@ -15527,7 +15525,7 @@ export interface components {
              * @description for a ratio: the value by which it is divided
              */
             denominator?: number;
-            /** @description what people are shown instead of the label, for a time interval or a missing value */
+            /** @description what people are shown instead of the label, for a time interval */
             display?: string;
             key: string;
             /** @description one key for each dimension; with two, key and label join both */
@@ -29142,7 +29140,7 @@ export interface operations {
                 format?: "csv" | "xlsx" | "pdf";
                 /** @description the file name, and the heading of a PDF; defaults to the kind's name */
                 title?: string;
-                /** @description for pdf: the language of dates and built-in texts */
+                /** @description the language of headings, choices and a PDF's dates; defaults to English, apart from the labels in your configuration */
                 language?: string;
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
@@ -29150,7 +29148,7 @@ export interface operations {
                 sort?: string;
                 /** @description the fields in column order; also createdAt, changedAt, due, kind and site; defaults to all exportable fields */
                 columns?: string[];
-                /** @description the column headings, in order; defaults to fixed English ones in CSV and XLSX */
+                /** @description the column headings, in order; defaults to the labels on the screen */
                 headings?: string[];
                 /** @description long texts in CSV and XLSX: markdown for importing, plain for reading */
                 text?: "markdown" | "plain";
