@@ -33,10 +33,13 @@ func (s *activeSite) createConnectors() error {
 	identity, err := device.FileIdentity()
 	s.keyring = &keyring.Keyring{Desk: s.desk, Store: s.store, Device: device.ID(), Identity: identity, RecipientOf: enrol.FileRecipient}
 	s.services.Seal, s.services.Unseal = s.keyring.EncryptSecret, s.keyring.Secret
-	writer := &scheduler.Writer{Desk: s.desk, Store: s.store, CatchUp: s.feed.CatchUp, Site: func() string { return s.services.Actor.Site }}
+	writer := &scheduler.Writer{Desk: s.desk, Store: s.store, CatchUp: s.feed.CatchUp, Site: s.services.Actor.Site}
 	poller := &scheduler.Poller{Writer: writer, Now: s.services.Now, PollInterval: c.PollInterval}
 	s.runner, s.people = &connector.Runner{Poller: poller, Secret: s.keyring.Secret, Log: c.Log}, connector.NewPeople(s.desk)
-	s.mailer = &mailer.Mailer{Runner: s.runner, People: s.people, Services: s.services}
+	s.mailer = &mailer.Mailer{
+		Runner: s.runner, People: s.people, Views: s.services, Device: device.ID(), Config: s.services.Config, Files: s.services.Files,
+		Search: s.services.Search,
+	}
 	return err
 }
 

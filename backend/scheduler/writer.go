@@ -22,8 +22,8 @@ type Writer struct {
 	Store *store.Store
 	// CatchUp waits until the query tables reflect everything in the store.
 	CatchUp func(context.Context)
-	// Site returns the code of this device's site.
-	Site func() string
+	// Site is the code of this device's site.
+	Site string
 }
 
 // Write stores edits durably and waits until the query tables show them. It does not wait for their commit; pass the ids to Await for that.
@@ -110,7 +110,7 @@ func (w *Writer) StoreFile(ctx context.Context, name, media string, content io.R
 // SiteOrFirst returns the code of the site in which to create records: the named one, which may be zero, or else the organisation's first.
 func (w *Writer) SiteOrFirst(records *desk.RecordCache, named record.ID) string {
 	if site := cmp.Or(records.Get(named), records.FirstSite()); site != nil {
-		return records.OpenSite(cmp.Or(site.Text(identity.FieldCode), w.Site()))
+		return records.OpenSite(cmp.Or(site.Text(identity.FieldCode), w.Site))
 	}
-	return w.Site()
+	return w.Site
 }

@@ -96,7 +96,7 @@ func (d *dispatcher) readBatch(ctx context.Context, space record.Space, connecti
 		return cmp.Or(err, io.ErrNoProgress)
 	}
 	d.CatchUp(ctx)
-	batch, hasRelevantEdits := NewBatch(d.Desk.CommittedRecords(), d.Site()), false
+	batch, hasRelevantEdits := NewBatch(d.Desk.CommittedRecords(), d.Site), false
 	for i := range commits {
 		hasRelevantEdits = d.addCommit(batch, &commits[i]) || hasRelevantEdits
 	}

@@ -67,7 +67,7 @@ func FinishMailFile(ctx context.Context, v *site.Services, uploaded UploadedMail
 
 // ReadMailFile parses a stored file, and sets its media type.
 func ReadMailFile(v *site.Services, file *attachment.File) (m *mail.Mail, err error) {
-	raw, err := ReadStoredFile(v, *file)
+	raw, err := ReadStoredFile(v.Files, *file)
 	if err == nil {
 		m, file.Media, err = mail.ReadFile(raw)
 	}
@@ -75,8 +75,8 @@ func ReadMailFile(v *site.Services, file *attachment.File) (m *mail.Mail, err er
 }
 
 // ReadStoredFile returns the content of a file. It fails if this device does not have it.
-func ReadStoredFile(v *site.Services, file attachment.File) ([]byte, error) {
-	content, err := v.Files.Open(file.Blob)
+func ReadStoredFile(files site.Files, file attachment.File) ([]byte, error) {
+	content, err := files.Open(file.Blob)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +138,7 @@ func AddMailFiles(ctx context.Context, r *site.ReadContext, in *MailFilesInputBo
 			blob, _, err := r.Store.Blobs().Put(ctx, bytes.NewReader(content))
 			return blob, err
 		},
-		ReadFile: func(file attachment.File) ([]byte, error) { return ReadStoredFile(r.Services, file) },
+		ReadFile: func(file attachment.File) ([]byte, error) { return ReadStoredFile(r.Files, file) },
 	}
 	for _, one := range waiting {
 		var ticketID record.ID

@@ -44,7 +44,7 @@ func (s *mailSender) withFilesPresent(
 ) (ready []pendingNotice, err error) {
 	for _, notice := range notices {
 		missing := slices.DeleteFunc(slices.Clone(notice.files), func(f attachment.File) bool {
-			return s.Services.Files.Status(f.Blob).State == site.FileHere
+			return s.Files.Status(f.Blob).State == site.FileHere
 		})
 		if len(missing) == 0 {
 			ready = append(ready, notice)
@@ -58,8 +58,8 @@ func (s *mailSender) withFilesPresent(
 // awaitFiles requests missing files, notes the reason for the delay on the delivery, and eventually warns the assignee.
 func (s *mailSender) awaitFiles(ctx context.Context, records *desk.RecordCache, notice *pendingNotice, missing []attachment.File) error {
 	for _, f := range missing {
-		if s.Services.Files.Status(f.Blob).State == site.FileElsewhere {
-			if err := s.Services.Files.Fetch(f.Blob); err != nil {
+		if s.Files.Status(f.Blob).State == site.FileElsewhere {
+			if err := s.Files.Fetch(f.Blob); err != nil {
 				return err
 			}
 		}
@@ -129,5 +129,5 @@ func (s *mailSender) attachFiles(message *mail.Outgoing, e envelope) error {
 
 // readFile returns the whole content of an attachment that is on this node.
 func (c *Mailer) readFile(file attachment.File) ([]byte, error) {
-	return inbound.ReadStoredFile(c.Services, file)
+	return inbound.ReadStoredFile(c.Files, file)
 }

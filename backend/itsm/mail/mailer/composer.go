@@ -31,7 +31,7 @@ func (c *Mailer) newMail(records *desk.RecordCache, mailbox *record.State, subje
 		From: mailservice.SenderOf(mailbox), Subject: subject, Date: c.Now(), Submitted: mail.Generated,
 	}
 	content.Fill(message, desk.Memoise(records, brandingKey{}, func() branding.Branding {
-		return mailservice.Branding(c.Services.Config.Published().Configuration(), records)
+		return mailservice.Branding(c.Config.Published().Configuration(), records)
 	}))
 	return message
 }

@@ -63,7 +63,7 @@ func (j *job) sendExample(ctx context.Context, records *desk.RecordCache, reques
 		zone = time.UTC
 	}
 	message := mailservice.ComposeExample(
-		j.Services.Config.Published().Configuration(), records, j.Connection, &request.ExampleMail, j.Now().In(zone),
+		j.Config.Published().Configuration(), records, j.Connection, &request.ExampleMail, j.Now().In(zone),
 	)
 	subject := i18n.T("connector.exampleSubject", "Test: {{.subject}}", "subject", message.Subject)
 	message.Subject = i18n.For(request.Language, "en").Text(subject)

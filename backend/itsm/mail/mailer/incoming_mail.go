@@ -19,8 +19,8 @@ import (
 func (c *Mailer) incomingFor(records *desk.RecordCache, mailbox *record.State) (inbound.IncomingMail, error) {
 	book, err := c.AddressBook()
 	return inbound.IncomingMail{
-		Mailbox: mailbox, Site: c.SiteFor(records, mailbox), Own: ownAddresses(records), Numbered: c.Services.RecordByNumber, Book: book,
-		Configuration: c.Services.Config.Published().Configuration(),
+		Mailbox: mailbox, Site: c.SiteFor(records, mailbox), Own: ownAddresses(records), Numbered: c.RecordByNumber, Book: book,
+		Configuration: c.Config.Published().Configuration(),
 	}, err
 }
 
@@ -83,7 +83,7 @@ func (c *Mailer) receiveMail(ctx context.Context, a *inbound.IncomingMail, raw [
 
 // importedTicket returns the ticket that came by API with an old number, or nil if there is none or more than one.
 func (c *Mailer) importedTicket(ctx context.Context, number string) (found *record.State) {
-	hits, _ := c.Services.Search.Search(ctx, search.Request{Text: number, Limit: 10}) // without the index, the mail opens a ticket
+	hits, _ := c.Search.Search(ctx, search.Request{Text: number, Limit: 10}) // without the index, the mail opens a ticket
 	for _, hit := range hits {
 		state := c.Desk.Records().Get(hit.ID)
 		if state == nil || sitemove.MovedTo(state) != "" {

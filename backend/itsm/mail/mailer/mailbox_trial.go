@@ -57,7 +57,7 @@ func (t *mailboxTest) run(ctx context.Context) error {
 	// The settings are read after the request, so that they include what was saved together with it.
 	t.Connection = cmp.Or(records.Get(t.Connection.ID), t.Connection)
 	result := mailmodel.TestResult{Request: t.request.ID, Steps: map[string][]mailmodel.TestStep{}}
-	if device := records.Get(identity.DeviceRecord(t.Services.Device)); device != nil {
+	if device := records.Get(identity.DeviceRecord(t.Device)); device != nil {
 		result.Node = device.Text(trait.FieldTitle)
 	}
 	save := func() error {

@@ -3,20 +3,33 @@ package mailer
 
 import (
 	"sync"
+	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/connection/connector"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
 )
 
+// Views reads records as the screens show them.
+type Views interface {
+	NewReadContext() *site.ReadContext
+	RecordByNumber(number string) *record.State
+	Label(kind, field, key string) string
+	ZoneOfSite(code string) *time.Location
+}
+
 // Mailer talks to the mail servers for one node. It is safe for concurrent use.
 type Mailer struct {
 	*connector.Runner
 	*connector.People
-	// Services provides the attachments, the configuration, the search and the views that emails are made from.
-	Services *site.Services
+	Views
+	Device record.DeviceID
+	Config site.Configuration
+	Files  site.Files
+	Search site.Search // finds imported tickets by their former numbers
 
 	receiving sync.Mutex // held while one incoming mail is stored
 }

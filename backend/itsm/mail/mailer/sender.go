@@ -143,7 +143,7 @@ func (s *mailSender) withoutRestricted(ctx context.Context, records *desk.Record
 
 // dropDeliveries marks deliveries as dropped. A reply that was waiting for a ticket's former requester is queued for the current one.
 func (s *mailSender) dropDeliveries(ctx context.Context, records *desk.RecordCache, dropped []*record.State) error {
-	batch := connector.NewBatch(records, s.Site())
+	batch := connector.NewBatch(records, s.Site)
 	for _, delivery := range dropped {
 		about, topic := records.Get(delivery.Ref(connection.FieldAbout)), delivery.Text(connection.FieldTopic)
 		if notification.OccasionOfKey(topic) != notification.Answer {

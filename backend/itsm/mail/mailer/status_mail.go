@@ -39,7 +39,7 @@ type publishedOutageKey record.ID
 // cached in records.
 func (c *Mailer) publishedOutage(records *desk.RecordCache, state *record.State) publishedOutage {
 	return desk.Memoise(records, publishedOutageKey(state.ID), func() publishedOutage {
-		r := c.Services.NewReadContext()
+		r := c.NewReadContext()
 		r.Cache = records
 		return publishedOutage{r, continuityservice.UpdatesToSend(records, state, true), continuityservice.AffectedServices(r, state)}
 	})
@@ -137,5 +137,5 @@ func (s *mailSender) composeStatus(records *desk.RecordCache, e envelope) *mail.
 // localizerFor returns the language of a notice's recipient, and the time zone of their site or else of the record's.
 func (s *mailSender) localizerFor(records *desk.RecordCache, notice *pendingNotice) site.Localizer {
 	code := records.SiteOf(notice.to, cmp.Or(notice.about.Space.Site(), s.SiteFor(records, s.Connection)))
-	return site.Localizer{Locale: i18n.For(s.language(notice), "en"), Location: s.Services.ZoneOfSite(code)}
+	return site.Localizer{Locale: i18n.For(s.language(notice), "en"), Location: s.ZoneOfSite(code)}
 }

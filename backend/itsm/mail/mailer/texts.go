@@ -25,7 +25,7 @@ import (
 
 // templates returns the notification templates of the published configuration.
 func (s *mailSender) templates() notification.Templates {
-	return peopleconfig.Wording(s.Services.Config.Published().Configuration())
+	return peopleconfig.Wording(s.Config.Published().Configuration())
 }
 
 // language returns the recipient's language, or else the mailbox's, or else the organisation's. An organisation that has custom texts only
@@ -141,7 +141,7 @@ func (s *mailSender) describe(records *desk.RecordCache, locale i18n.Locale, not
 		about.Requester = s.Desk.NameOf(state.Ref(trait.FieldCaller))
 	}
 	if priority := state.Text(trait.FieldPriority); worksOnIt && priority != "" {
-		about.Priority = locale.Term(s.Services.Label(state.Kind, trait.FieldPriority, priority))
+		about.Priority = locale.Term(s.Label(state.Kind, trait.FieldPriority, priority))
 	}
 	if worksOnIt && about.Due.IsZero() && notice.Occasion != notification.Approval { // an approver has the approval's own deadline
 		about.Due = clock.TimeOrZero(ticketservice.NextDue(s.Desk, state))

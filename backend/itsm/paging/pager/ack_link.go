@@ -78,20 +78,20 @@ const ackDigit = "1"
 // acknowledges the page; otherwise it offers the button for that. The response also covers an invalid link (404), a page that is no longer
 // open, and a failure to save (503).
 func (p *Pager) answerLink(r *http.Request, isConfirmed bool) ackResponse {
-	records := p.desk.Records()
+	records := p.Desk.Records()
 	incident, sent := p.pageOfToken(records, path.Base(r.URL.Path))
 	if incident == nil {
-		locale := i18n.For(r.Header.Get("Accept-Language"), p.desk.Locale().Tag())
+		locale := i18n.For(r.Header.Get("Accept-Language"), p.Desk.Locale().Tag())
 		return ackResponse{
 			status: http.StatusNotFound, locale: locale,
 			heading: locale.Text(i18n.T("pager.linkInvalidHeading", "This link does not work")),
 			text:    i18n.T("pager.linkInvalid", "The link is incomplete or has expired. Acknowledge the page in Holdfast or by replying."),
 		}
 	}
-	locale := p.desk.LocaleFor(records.Get(sent.Person))
+	locale := p.Desk.LocaleFor(records.Get(sent.Person))
 	response := ackResponse{
 		status: http.StatusOK, locale: locale,
-		heading: strings.TrimSpace(p.desk.NumberOf(incident) + " " + pagingservice.PageTitle(incident, locale)),
+		heading: strings.TrimSpace(p.Desk.NumberOf(incident) + " " + pagingservice.PageTitle(incident, locale)),
 	}
 	isOpen, err := p.isPaged(records, incident, sent.Person), records.Err()
 	if isOpen && isConfirmed {
@@ -107,12 +107,12 @@ func (p *Pager) answerLink(r *http.Request, isConfirmed bool) ackResponse {
 	case isConfirmed:
 		response.text = i18n.T("pager.acknowledged", "You have acknowledged the page. Nobody else will be paged for this incident.")
 	default:
-		name := p.desk.NameOf(sent.Person)
+		name := p.Desk.NameOf(sent.Person)
 		response.text = i18n.T(
 			"pager.notAcknowledged", "The page to {{.name}} is not acknowledged yet. Acknowledging it assigns the incident to {{.name}}.",
 			"name", name,
 		)
-		if !p.desk.IsAgent(sent.Person) {
+		if !p.Desk.IsAgent(sent.Person) {
 			response.text = i18n.T(
 				"pager.notAcknowledgedByNonAgent",
 				"The page to {{.name}} is not acknowledged yet. Acknowledging it stops the paging, so make sure an agent takes the incident.",
@@ -133,7 +133,7 @@ func (p *Pager) pageOfToken(records *desk.RecordCache, token string) (*record.St
 		return nil, paging.Entry{}
 	}
 	for _, entry := range p.logOf(records, records.Get(id)) {
-		if entry.Event == paging.Acknowledged || p.Services.Now().Sub(entry.At) > outbound.AgeMax {
+		if entry.Event == paging.Acknowledged || p.Now().Sub(entry.At) > outbound.AgeMax {
 			continue
 		}
 		key := p.ackKey(records, entry.Channel)

@@ -10,19 +10,19 @@ import (
 // appendEntry saves an edit that adds an entry to a ticket's alert log, as the system on a node and as the user on a desktop. It does so
 // even if ctx has ended, because what has been sent must be recorded.
 func (p *Pager) appendEntry(ctx context.Context, ticket record.ID, entry paging.Entry) error {
-	state, err := p.desk.Find("pager.appendEntry", ticket)
+	state, err := p.Desk.Find("pager.appendEntry", ticket)
 	if err != nil {
 		return err
 	}
-	item, err := p.desk.NewID()
+	item, err := p.Desk.NewID()
 	if err != nil {
 		return err
 	}
 	draft := record.Draft{Space: state.Space, Action: paging.ActionLog, Mutations: []record.Mutation{entry.Mutation(ticket, item)}}
 	if !p.IsNode {
-		draft.Author = p.Services.Actor.Person
+		draft.Author = p.Person
 	}
-	_, err = p.desk.Store().Append(context.WithoutCancel(ctx), draft)
+	_, err = p.Desk.Store().Append(context.WithoutCancel(ctx), draft)
 	return err
 }
 

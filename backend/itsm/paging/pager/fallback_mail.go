@@ -28,7 +28,7 @@ func (p *Pager) fallbackMails(r *round) []outbound.Candidate {
 		return nil
 	}
 	all := fallback.RequesterCandidates(r.records)
-	read := p.Services.NewReadContext()
+	read := p.NewReadContext()
 	read.Cache = r.records
 	for _, state := range pagingservice.RecentlyEdited(r.records, outage.Kind, r.now.Add(-outbound.AgeMax)) {
 		if state.Pending > 0 || !fallback.NoLeaderSince.IsZero() {

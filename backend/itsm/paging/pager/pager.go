@@ -25,7 +25,12 @@ import (
 
 // Config holds the dependencies of a Pager.
 type Config struct {
-	Services *site.Services
+	Desk   *desk.Desk
+	Device record.DeviceID
+	Person record.ID // who uses this device
+	Now    func() time.Time
+	// NewReadContext starts the reading of the status page's views.
+	NewReadContext func() *site.ReadContext
 	// IsNode says that this device may write as the system. A desktop writes its log entries in its person's name.
 	IsNode bool
 	// Contact returns the device's present contact with the cluster.
@@ -42,7 +47,6 @@ type Config struct {
 // Pager is the sending loop of one device. Its methods are safe for concurrent use.
 type Pager struct {
 	Config
-	desk    *desk.Desk
 	device  record.ID
 	wake    chan struct{} // signalled when a lane has finished, so that the route after a failure starts at once
 	running sync.WaitGroup
@@ -62,7 +66,7 @@ type Pager struct {
 // New returns a Pager whose work is done by its Job.
 func New(c Config) *Pager {
 	return &Pager{
-		Config: c, desk: c.Services.Desk, device: identity.DeviceRecord(c.Services.Device), wake: make(chan struct{}, 1),
+		Config: c, device: identity.DeviceRecord(c.Device), wake: make(chan struct{}, 1),
 		polling: map[record.ID]time.Time{}, busy: map[lane]bool{}, results: map[outbound.Key]result{},
 		inquiries: map[string]*inquiry{},
 	}
@@ -95,7 +99,7 @@ type round struct {
 // is the leader, a sender of a channel or a node that pushes to phones, or if records cannot be read, which is its only error. It must not
 // run concurrently with itself.
 func (p *Pager) RunOnce(ctx context.Context) error {
-	r := &round{now: p.Services.Now(), device: p.device, committed: p.desk.CommittedRecords(), records: p.desk.Records()}
+	r := &round{now: p.Now(), device: p.device, committed: p.Desk.CommittedRecords(), records: p.Desk.Records()}
 	r.active, r.senders = channel.Active(r.committed.Find(channel.Kind, nil)), map[record.ID][]*record.State{}
 	for _, c := range r.active {
 		r.senders[c.ID] = pagingservice.SendersOf(r.committed, c)
@@ -146,7 +150,7 @@ func (p *Pager) dueAttempts(r *round, candidates []outbound.Candidate) []outboun
 		isPlanned[c.Alert] = true
 	}
 	// Counting from the start of a slow pass would use up the time that another device has to send a new message.
-	now := p.Services.Now()
+	now := p.Now()
 	p.seen = p.seen.Next(planned, p.hasSent, now)
 	return slices.DeleteFunc(planned, func(a outbound.Attempt) bool {
 		at, ok := r.situation.StartAt(&a, r.duty(&a), p.seen[a.Key])

@@ -36,7 +36,7 @@ func (p *Pager) startPolling(ctx context.Context, r *round, pages []outbound.Can
 	for i := range pages {
 		for _, entry := range p.logOf(r.records, r.records.Get(pages[i].Ticket)) {
 			if entry.Event == paging.Sent && entry.Alert == pages[i].Alert {
-				since, hasSent = paging.Earlier(since, pages[i].Due), hasSent || entry.Device == p.Services.Device
+				since, hasSent = paging.Earlier(since, pages[i].Due), hasSent || entry.Device == p.Device
 				lastSent = clock.Later(lastSent, entry.At)
 			}
 		}
@@ -84,8 +84,8 @@ func (p *Pager) replyHandler(ctx context.Context, via channel.Config) func(chann
 	var pages []paging.Page
 	return func(reply channel.Reply) (err error) {
 		if records == nil {
-			records = p.desk.Records()
-			pages, _ = peopleservice.OpenPages(records, p.Services.Now())
+			records = p.Desk.Records()
+			pages, _ = peopleservice.OpenPages(records, p.Now())
 		}
 		for _, page := range pages {
 			if sent, isAnswer := p.answeredPage(records, page, via, reply); isAnswer {
@@ -136,7 +136,7 @@ func isFrom(records *desk.RecordCache, person *record.State, via record.ID, repl
 func (p *Pager) ackKey(records *desk.RecordCache, id record.ID) []byte {
 	type keyOf struct{ channel record.ID }
 	return desk.Memoise(records, keyOf{id}, func() []byte {
-		state, err := p.desk.Store().Committed(id)
+		state, err := p.Desk.Store().Committed(id)
 		if err != nil || state == nil {
 			return nil
 		}
@@ -147,7 +147,7 @@ func (p *Pager) ackKey(records *desk.RecordCache, id record.ID) []byte {
 
 // isPaged reports whether an incident has an open page for a person.
 func (p *Pager) isPaged(records *desk.RecordCache, incident *record.State, person record.ID) bool {
-	return slices.ContainsFunc(peopleservice.CurrentNotices(records, incident, p.Services.Now()), func(n notification.Notice) bool {
+	return slices.ContainsFunc(peopleservice.CurrentNotices(records, incident, p.Now()), func(n notification.Notice) bool {
 		return n.Occasion == notification.Page && n.Person == person
 	})
 }
@@ -158,7 +158,7 @@ func (p *Pager) isPaged(records *desk.RecordCache, incident *record.State, perso
 func (p *Pager) acknowledge(ctx context.Context, incident record.ID, sent paging.Entry, via record.ID) (bool, error) {
 	p.mu.Lock() // so that two replies log one acknowledgement
 	defer p.mu.Unlock()
-	records := p.desk.Records()
+	records := p.Desk.Records()
 	if state := records.Get(incident); state == nil || !p.isPaged(records, state, sent.Person) {
 		return false, records.Err()
 	}

@@ -74,7 +74,7 @@ func (p *Pager) openInquiries(r *round, candidates []outbound.Candidate) (open [
 				IsModem: c.Type == channel.Modem, IsSender: r.isSender(c.ID),
 				HasSenders: slices.ContainsFunc(r.senders[c.ID], func(device *record.State) bool { return device.ID != r.device }),
 			}
-			if c.Type.ReportsDelivery() && r.situation.MayAskForReport(sent.At, sent.Device == p.Services.Device, duty, r.now) {
+			if c.Type.ReportsDelivery() && r.situation.MayAskForReport(sent.At, sent.Device == p.Device, duty, r.now) {
 				open = append(open, &inquiry{ticket: id, sent: sent})
 			}
 		}
@@ -96,7 +96,7 @@ func (p *Pager) inquire(ctx context.Context, state *record.State, q *inquiry) {
 		p.Log.Debug("a delivery status cannot be fetched", "channel", state.ID, "error", err)
 	}
 	report := q.sent
-	report.Event, report.Reason, report.At = paging.Delivered, status.Reason, p.Services.Now()
+	report.Event, report.Reason, report.At = paging.Delivered, status.Reason, p.Now()
 	if status.State == channel.Undelivered {
 		report.Event = paging.Undelivered
 		p.Log.Warn("a page or update was not delivered", "channel", state.ID, "reason", status.Reason.String())

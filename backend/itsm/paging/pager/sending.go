@@ -155,12 +155,12 @@ func (p *Pager) message(a *outbound.Attempt, c channel.Config, ackKey []byte) ch
 // recordResult remembers that a message was sent, or failed with failure. It schedules a retry with backoff unless the provider's refusal
 // is permanent. A success, and the first of a series of failures, are saved in the ticket's alert log.
 func (p *Pager) recordResult(ctx context.Context, a *outbound.Attempt, receipt string, failure error) {
-	now := p.Services.Now()
+	now := p.Now()
 	p.mu.Lock()
 	last := p.results[a.Key]
 	next := result{ticket: a.Candidate.Ticket, entry: paging.Entry{
 		Event: paging.Sent, Alert: a.Alert, Person: a.Person, Channel: a.Channel, Repeat: a.Repeat, IsUpdate: !a.Candidate.IsPage,
-		At: now, Device: p.Services.Device, Receipt: receipt,
+		At: now, Device: p.Device, Receipt: receipt,
 	}}
 	if failure != nil {
 		next.entry.Event, next.entry.Reason, next.failures, next.isWritten = paging.Failed, reasonOf(failure), last.failures+1,

@@ -26,9 +26,9 @@ func TestASlowPassDoesNotUseUpTheLeadersTimeToSendAPage(t *testing.T) {
 
 	now, stall, attempts := node.Clock.Now(), 3*outbound.CommitGrace, 0
 	services := ben.Services()
-	services.Now = func() time.Time { return now.Add(-stall) }
 	sender := pager.New(pager.Config{
-		Services: services, Log: slog.New(slog.DiscardHandler),
+		Desk: services.Desk, Device: services.Device, Person: services.Actor.Person, NewReadContext: services.NewReadContext,
+		Now: func() time.Time { return now.Add(-stall) }, Log: slog.New(slog.DiscardHandler),
 		Contact: func() pager.Contact {
 			stall = 0 // the first pass has read the clock, and has yet to read the tickets
 			return pager.Contact{LastExchange: now}

@@ -79,7 +79,7 @@ func (p *Pager) StaffAlertJob() scheduler.Job {
 // runOnce starts the sending, the polls and the inquiries that are due, without waiting for them.
 func (s *staffSender) runOnce(ctx context.Context) error {
 	p := s.pager
-	r := &round{now: p.Services.Now(), device: p.device, committed: p.desk.CommittedRecords(), records: p.desk.Records()}
+	r := &round{now: p.Now(), device: p.device, committed: p.Desk.CommittedRecords(), records: p.Desk.Records()}
 	r.active, r.senders = channel.Active(r.committed.Find(channel.Kind, nil)), map[record.ID][]*record.State{}
 	for _, c := range r.active {
 		r.senders[c.ID] = pagingservice.SendersOf(r.committed, c)
@@ -99,7 +99,7 @@ func (s *staffSender) runOnce(ctx context.Context) error {
 	}
 	unsaved := s.writeResults(ctx)
 	alerts := s.currentAlerts(r)
-	r.now = p.Services.Now() // After a stall, the earlier time would let this device continue with a newer alert beside the leader.
+	r.now = p.Now() // After a stall, the earlier time would let this device continue with a newer alert beside the leader.
 	if err := cmp.Or(r.committed.Err(), r.records.Err()); err != nil {
 		return err // a log that could not be read would make everything look unsent
 	}
@@ -159,7 +159,7 @@ func (s *staffSender) turnAt(r *round, c channel.Config, alerts []*staffalert.Al
 		for i := range a.Log {
 			switch e := &a.Log[i]; {
 			case e.Channel != c.ID || e.Event != paging.Sent:
-			case e.Device == s.pager.Services.Device:
+			case e.Device == s.pager.Device:
 				turn.OwnActivity = clock.Later(turn.OwnActivity, e.At)
 			default:
 				others, othersLatest = others+1, clock.Later(othersLatest, e.At)
@@ -218,7 +218,7 @@ func (s *staffSender) writeResults(ctx context.Context) (failures error) {
 func (s *staffSender) writeEntries(ctx context.Context, alert record.ID, entries []paging.Entry) error {
 	var mutations []record.Mutation
 	for _, e := range entries {
-		item, err := s.pager.desk.NewID()
+		item, err := s.pager.Desk.NewID()
 		if err != nil {
 			return err
 		}
@@ -231,8 +231,8 @@ func (s *staffSender) writeEntries(ctx context.Context, alert record.ID, entries
 func (p *Pager) saveForStaffAlert(ctx context.Context, mutations []record.Mutation) error {
 	draft := record.Draft{Space: record.Organisation, Action: paging.ActionLog, Mutations: mutations}
 	if !p.IsNode {
-		draft.Author = p.Services.Actor.Person
+		draft.Author = p.Person
 	}
-	_, err := p.desk.Store().Append(context.WithoutCancel(ctx), draft)
+	_, err := p.Desk.Store().Append(context.WithoutCancel(ctx), draft)
 	return err
 }

@@ -22,12 +22,12 @@ type linkAnswer struct{ Digit, Label string }
 // answerStaffLink returns the response to a recipient's link, or false if the link is not that of a staff alert. A POST with the digit of
 // an option, from a button or a voice call, saves the answer.
 func (p *Pager) answerStaffLink(r *http.Request, digit string) (ackResponse, bool) {
-	records, token := p.desk.Records(), path.Base(r.URL.Path)
+	records, token := p.Desk.Records(), path.Base(r.URL.Path)
 	id, _ := outbound.TicketOfToken(token)
 	if state := records.Get(id); state == nil || state.Kind != staffalert.Kind {
 		return ackResponse{}, false
 	}
-	a, answer := staffservice.Read(records, records.Get(id)), staffalert.Answer{At: p.Services.Now()}
+	a, answer := staffservice.Read(records, records.Get(id)), staffalert.Answer{At: p.Now()}
 	for _, via := range a.Channels {
 		key := p.ackKey(records, via)
 		isTheirs := func(person record.ID) bool {
@@ -38,14 +38,14 @@ func (p *Pager) answerStaffLink(r *http.Request, digit string) (ackResponse, boo
 		}
 	}
 	if answer.Person == (record.ID{}) || !a.Collects(answer.At) || records.Get(id).Archived {
-		locale := i18n.For(r.Header.Get("Accept-Language"), p.desk.Locale().Tag())
+		locale := i18n.For(r.Header.Get("Accept-Language"), p.Desk.Locale().Tag())
 		return ackResponse{
 			status: http.StatusNotFound, locale: locale,
 			heading: locale.Text(i18n.T("pager.linkInvalidHeading", "This link does not work")),
 			text:    i18n.T("staffAlert.linkInvalid", "The link is incomplete or has expired. Please call the service desk."),
 		}, true
 	}
-	locale := p.desk.LocaleFor(records.Get(answer.Person))
+	locale := p.Desk.LocaleFor(records.Get(answer.Person))
 	response := ackResponse{status: http.StatusOK, locale: locale, heading: a.Heading(locale), text: i18n.Verbatim(a.Message)}
 	for _, option := range staffalert.Options {
 		response.answers = append(response.answers, linkAnswer{option.Digit, locale.Text(option.Label)})
@@ -54,7 +54,7 @@ func (p *Pager) answerStaffLink(r *http.Request, digit string) (ackResponse, boo
 		}
 		var err error
 		answer.Choice = option.Choice
-		if answer.ID, err = p.desk.NewID(); err == nil {
+		if answer.ID, err = p.Desk.NewID(); err == nil {
 			err = p.saveLinkAnswer(r.Context(), records, a, answer)
 		}
 		response.text = i18n.T("staffAlert.answerSaved", "Thank you. Your answer has been recorded: {{.answer}}.", "answer", option.Label)

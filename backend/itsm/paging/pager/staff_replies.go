@@ -100,7 +100,7 @@ func (s *staffSender) recordReplyStatus(ctx context.Context, id record.ID, alert
 	}
 	for _, a := range alerts {
 		_, isShown := a.ReplyFailures[id]
-		if a.CannotFetch(id, s.pager.Services.Device) != (failure != nil) || isShown && failure == nil {
+		if a.CannotFetch(id, s.pager.Device) != (failure != nil) || isShown && failure == nil {
 			s.addResult(a.ID, staffalert.ReplyStatus(id, reason))
 		}
 	}
@@ -136,8 +136,8 @@ type answerCollector struct {
 
 func (c *answerCollector) load() {
 	p := c.pager
-	c.records, c.books, c.unmatched = p.desk.Records(), map[record.ID]staffalert.AddressBook{}, map[record.ID]int{}
-	now := p.Services.Now()
+	c.records, c.books, c.unmatched = p.Desk.Records(), map[record.ID]staffalert.AddressBook{}, map[record.ID]int{}
+	now := p.Now()
 	c.alerts = staffservice.Collecting(c.records, now)
 	c.using = slices.DeleteFunc(slices.Clone(c.alerts), func(a *staffalert.Alert) bool { return !slices.Contains(a.Channels, c.via.ID) })
 	if len(c.using) == 0 {
@@ -172,7 +172,7 @@ func (c *answerCollector) add(reply channel.Reply) error {
 	id := uuid.NewSHA1(uuid.Nil, fmt.Append(nil, reply.From, "\n", reply.At.Unix(), "\n", reply.Text))
 	answer := staffalert.Answer{
 		ID: id, Choice: staffalert.Interpret(reply.Text), Text: strings.TrimSpace(strings.ToValidUTF8(reply.Text, "")),
-		Channel: c.via.ID, At: paging.Earlier(reply.At, c.pager.Services.Now()),
+		Channel: c.via.ID, At: paging.Earlier(reply.At, c.pager.Now()),
 	}
 	if answer.At.Equal(c.previous.Truncate(time.Second)) { // providers give whole seconds, and the later answer must win
 		answer.At = c.previous.Add(time.Millisecond)

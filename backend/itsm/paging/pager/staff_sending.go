@@ -86,7 +86,7 @@ func (s *staffSender) startSending(ctx context.Context, r *round, c channel.Conf
 }
 
 func (s *staffSender) hasTurn(r *round, c channel.Config, a *staffalert.Alert, turn staffalert.Turn) bool {
-	key, device := staffalert.Key{Round: a.Round.Number, Person: a.ID, Channel: c.ID}, s.pager.Services.Device
+	key, device := staffalert.Key{Round: a.Round.Number, Person: a.ID, Channel: c.ID}, s.pager.Device
 	s.seen[key] = paging.Earlier(s.seen[key], r.now)
 	turn.Round, turn.Seen = a.Round, s.seen[key]
 	turn.IsOwn = a.Round.Edit.Device == device ||
@@ -122,7 +122,7 @@ func (s *staffSender) nextBatch(r *round, c channel.Config, alerts []*staffalert
 					continue
 				}
 				if address != "" || c.Type.IsChat() {
-					if batch = append(batch, staffMessage{a, key, address, s.pager.desk.LocaleFor(person)}); len(batch) == size {
+					if batch = append(batch, staffMessage{a, key, address, s.pager.Desk.LocaleFor(person)}); len(batch) == size {
 						return batch
 					}
 				}
@@ -152,7 +152,7 @@ func (p *Pager) isPaging(id record.ID) bool {
 			return true
 		}
 	}
-	now := p.Services.Now()
+	now := p.Now()
 	for key, last := range p.results {
 		if key.Channel == id && !last.entry.IsUpdate && now.Sub(last.retryAt).Abs() < pageRetryMargin {
 			return true
@@ -219,7 +219,7 @@ func throttling(failure error) time.Duration {
 func (s *staffSender) recordResult(m staffMessage, receipt string, failure error) {
 	entry, key := m.alert.Entry(m.key, paging.Sent), staffMessageKey{m.alert.ID, m.key}
 	entry.Receipt, entry.AddressMark = receipt, staffalert.AddressMark(m.address)
-	try := staffTry{at: s.pager.Services.Now(), address: m.address, isSent: failure == nil}
+	try := staffTry{at: s.pager.Now(), address: m.address, isSent: failure == nil}
 	s.mu.Lock()
 	last := s.tries[key]
 	if last.address != m.address {
@@ -250,7 +250,7 @@ func (s *staffSender) startInquiries(ctx context.Context, r *round, c channel.Co
 	var due []paging.Entry
 	for _, a := range alerts {
 		for key, e := range a.Outcomes {
-			if e.Event != paging.Sent || e.Receipt == "" || key.Channel != c.ID || e.Device != s.pager.Services.Device {
+			if e.Event != paging.Sent || e.Receipt == "" || key.Channel != c.ID || e.Device != s.pager.Device {
 				continue
 			}
 			age := r.now.Sub(e.At)

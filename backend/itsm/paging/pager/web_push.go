@@ -40,7 +40,7 @@ func (p *Pager) push(ctx context.Context, a *outbound.Attempt, settings, phone, 
 	}
 	p.recordResult(ctx, a, "", err)
 	if fault.Is(err, channels.PushExpired) {
-		err = pagingservice.SavePushSubscription(sending, p.desk, phone, access.PushSubscription{IsExpired: true})
+		err = pagingservice.SavePushSubscription(sending, p.Desk, phone, access.PushSubscription{IsExpired: true})
 		if err != nil {
 			p.Log.Error("an expired push subscription cannot be removed", "phone", phone.ID, "error", err)
 		}
