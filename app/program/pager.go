@@ -21,7 +21,7 @@ func (s *activeSite) newPager() *pager.Pager {
 	return pager.New(pager.Config{
 		Desk: s.desk, Device: s.services.Device, Person: s.services.Actor.Person, Now: p.config.Wall,
 		NewReadContext: s.services.NewReadContext,
-		IsNode: s.replica.IsNode(), Contact: s.contact, Secret: s.keyring.Secret, Log: p.config.Log,
+		IsNode:         s.replica.IsNode(), Contact: s.contact, Secret: s.keyring.Secret, Log: p.config.Log,
 		AckURL: func() string { return *cmp.Or(p.ackURL.Load(), new("")) }, PollInterval: p.config.PollInterval,
 	})
 }
