@@ -1,6 +1,7 @@
 package program
 
 import (
+	"context"
 	"time"
 
 	"holdfast/backend/core/i18n"
@@ -11,6 +12,7 @@ import (
 func (s *activeSite) folderMigrationJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "folder-migration", Label: i18n.T("jobs.folderMigration", "Moving rules and dashboards to their folders"),
-		Interval: 5 * time.Second, Run: scheduler.WithoutEnv(s.config.MigrateFolders),
+		Interval: 5 * time.Second,
+		Run:      scheduler.WithoutEnv(func(ctx context.Context) error { return s.config.MigrateFolders(ctx, s.replica.AllDevicesSupport) }),
 	}
 }

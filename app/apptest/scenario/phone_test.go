@@ -64,6 +64,7 @@ func TestAPhonesEditsArriveOnceAndInOrder(t *testing.T) {
 	node.start(t)
 	c := &cluster{nodes: []*device{node}}
 	admin, other := c.join(t, "A", "Ada Lovelace"), c.join(t, "B", "Blaise Pascal")
+	admin.create(t, map[string]any{"title": "The first one"}) // Until then, the site has no space to converge in.
 	handset := pairPhone(t, admin, node, gateway)
 	ticket := admin.create(t, map[string]any{"title": "Dock is dead", "assignee": admin.person}).ID
 	awaitConverged(t, node, admin, other)

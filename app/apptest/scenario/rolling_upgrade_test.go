@@ -21,6 +21,9 @@ var releasedConfiguration = map[string]string{
 		"- {figure: count, by: \"site,status\", kind: asset, period: all, title: Assets, chart: pivot}\n",
 }
 
+// movedFilesMessage begins the message of the version that empties the former folders.
+const movedFilesMessage = "Move all rules to automation/"
+
 // rollingUpgrade is a cluster of the latest release. The administrator's laptop A is upgraded last, and B first.
 type rollingUpgrade struct {
 	*cluster
@@ -39,7 +42,10 @@ func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
 	for name, text := range releasedConfiguration {
 		writeDraft(t, u.a, name, func(string) string { return text })
 	}
-	publishFiles(t, u.a, nil)
+	commit := publishFiles(t, u.a, nil)
+	for _, d := range u.allDevices() {
+		await(t, d.name+" follows the rules", syncTimeout, func() bool { return get[configedit.ConfigStatus](t, d, "/config").Commit == commit })
+	}
 	u.b.restartWith(t, "")
 	u.work(t, "with old nodes")
 	await(t, "the new desktop warns of the old nodes", syncTimeout, func() bool { return u.b.notice("older_node") != "" })
@@ -56,8 +62,8 @@ func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
 	u.work(t, "under a new leader")
 
 	u.nodes[0].restartWith(t, "")
-	u.checkMigratedConfiguration(t)
 	u.work(t, "with new nodes")
+	u.checkSharedConfiguration(t)
 
 	u.a.pause(t)
 	u.logTicket(t, u.a, "offline before the laptop's upgrade")
@@ -67,6 +73,10 @@ func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
 	}
 	u.a.resume(t)
 	u.work(t, "after the upgrade")
+	await(t, "the last upgrade lets the leader move the files", syncTimeout, func() bool {
+		return strings.Contains(string(u.a.getRaw(t, "/config/log")), movedFilesMessage)
+	})
+	u.work(t, "after the move")
 	u.checkNothingIsLost(t)
 }
 
@@ -115,15 +125,14 @@ func (u *rollingUpgrade) moveLeadershipTo(t *testing.T, program string) {
 	t.Fatal("the lead never came to such a node")
 }
 
-// checkMigratedConfiguration waits until the former folders are gone, and checks that the old laptop follows, and can still publish.
-func (u *rollingUpgrade) checkMigratedConfiguration(t *testing.T) {
+// checkSharedConfiguration checks that the old laptop still follows and publishes the configuration, and that the new one shows no former
+// folder.
+func (u *rollingUpgrade) checkSharedConfiguration(t *testing.T) {
 	t.Helper()
-	for _, d := range []*device{u.b, u.a} {
-		await(t, d.name+" has the migrated configuration", syncTimeout, func() bool {
-			return !slices.ContainsFunc(get[configedit.ConfigStatus](t, d, "/config").Files, func(file configedit.ConfigFileInfo) bool {
-				return strings.HasPrefix(file.Path, "chat-rules/") || strings.HasPrefix(file.Path, "extended-dashboards/")
-			})
-		})
+	for _, file := range get[configedit.ConfigStatus](t, u.b, "/config").Files {
+		if strings.HasPrefix(file.Path, "chat-rules/") || strings.HasPrefix(file.Path, "extended-dashboards/") {
+			t.Errorf("the new laptop shows %s", file.Path)
+		}
 	}
 	commit := publishFiles(t, u.a, map[string]func(string) string{
 		"priorities.yaml": func(before string) string { return strings.Replace(before, "label: Critical", "label: All hands", 1) },
@@ -134,6 +143,9 @@ func (u *rollingUpgrade) checkMigratedConfiguration(t *testing.T) {
 		})
 		if boards := string(d.getRaw(t, "/dashboards")); !strings.Contains(boards, "Plain board") || !strings.Contains(boards, "Rich board") {
 			t.Errorf("%s has the dashboards %s", d.name, boards)
+		}
+		if history := string(d.getRaw(t, "/config/log")); strings.Contains(history, movedFilesMessage) {
+			t.Errorf("the files were moved before the last laptop's upgrade: %s", history)
 		}
 	}
 }

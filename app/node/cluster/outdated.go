@@ -62,9 +62,7 @@ func (s *Service) outdatedDevices() ([]*record.State, error) {
 
 // isOutdated reports whether a device belongs to the cluster and must be upgraded.
 func (s *Service) isOutdated(device *record.State) bool {
-	id := record.DeviceID(device.ID)
-	return id != s.device.ID() && release.IsOutdated(s.versionOf(device)) && len(device.Shown(identity.FieldRevoked)) == 0 &&
-		!s.replica.isFormerNode(id)
+	return release.IsOutdated(s.versionOf(device)) && s.replica.isPeer(device)
 }
 
 // HasOutdatedNode reports whether a node of an outdated release may lead the cluster. It does so too if the devices cannot be read.

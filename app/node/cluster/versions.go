@@ -5,6 +5,8 @@ import (
 	"context"
 	"time"
 
+	"golang.org/x/mod/semver"
+
 	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -86,13 +88,14 @@ func (s *Service) devicesToRecord() []record.DeviceID {
 }
 
 // recordVersion saves an edit with a device's program version, unless its record already has it. A development build has none, and only
-// clears an outdated one. exists is false if there is no record.
+// clears that of an earlier release. exists is false if there is no record.
 func (s *Service) recordVersion(ctx context.Context, device record.DeviceID, version string) (exists bool, err error) {
 	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil || state == nil {
 		return false, err
 	}
-	if recorded := state.Text(identity.FieldVersion); recorded == version || version == "" && !release.IsOutdated(recorded) {
+	recorded := state.Text(identity.FieldVersion)
+	if recorded == version || version == "" && semver.Compare(semver.MajorMinor("v"+recorded), "v"+release.Oldest) > 0 {
 		return true, nil
 	}
 	mutation := state.SetMutation(identity.FieldVersion, record.Text(version))
@@ -111,6 +114,24 @@ func (s *Service) versionOf(device *record.State) string {
 		return stated // Its upgrade is recorded only once the cluster has a leader again.
 	}
 	return cmp.Or(recorded, stated)
+}
+
+// AllDevicesSupport reports whether no other device that still syncs is recorded with a release that lacks a feature.
+func (r *Replica) AllDevicesSupport(f feature.Feature) bool {
+	devices, err := r.deviceStates()
+	var gate feature.Gate
+	for _, device := range devices {
+		if version := device.Text(identity.FieldVersion); semver.IsValid("v"+version) && !release.IsOutdated(version) && r.isPeer(device) {
+			gate.Nodes = append(gate.Nodes, feature.Node{Version: version})
+		}
+	}
+	return err == nil && gate.IsOn(f)
+}
+
+// isPeer reports whether a device is another one that still belongs to the cluster.
+func (r *Replica) isPeer(device *record.State) bool {
+	id := record.DeviceID(device.ID)
+	return id != r.Trust.Identity().Device && len(device.Shown(identity.FieldRevoked)) == 0 && !r.isFormerNode(id)
 }
 
 // olderNodeChecks warns about a connected node with an older version. Edits that it does not understand stay pending, and nothing else

@@ -3,6 +3,7 @@ package configsync
 import (
 	"context"
 
+	"holdfast/backend/core/feature"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 )
@@ -15,7 +16,10 @@ const (
 
 // MigrateFolders publishes a version that has nothing in the former folders, unless the published one is such a version or a node has yet
 // to be upgraded. The leader calls it regularly, because a laptop or an offline publication of 0.4 may write there again.
-func (se *Service) MigrateFolders(ctx context.Context) error {
+//
+// A desktop of 0.4 would reject a version with a moved dashboard, so the files move only once allDevicesSupport says so. Upgraded devices
+// show them in their new folders meanwhile.
+func (se *Service) MigrateFolders(ctx context.Context, allDevicesSupport func(feature.Feature) bool) error {
 	se.mu.Lock()
 	defer se.mu.Unlock()
 	published := se.current.Load().Commit
@@ -26,11 +30,16 @@ func (se *Service) MigrateFolders(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if commit, err = se.migrate(ctx, commit, movedFilesMessage, se.repository.MoveFormerFiles); err != nil {
-		return err
+	mayMove := allDevicesSupport(config.UnifiedFolders)
+	if mayMove {
+		if commit, err = se.migrate(ctx, commit, movedFilesMessage, se.repository.MoveFormerFiles); err != nil {
+			return err
+		}
 	}
 	if commit == published {
-		se.migrated = published
+		if mayMove {
+			se.migrated = published
+		}
 		return nil
 	}
 	if latest, err := se.importPublications(ctx); err != nil || latest != published {
