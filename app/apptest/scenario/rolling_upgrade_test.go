@@ -1,11 +1,14 @@
 package scenario
 
 import (
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"holdfast/backend/itsm/paging/channel"
+	"holdfast/backend/remote/channels/channelstest"
 	"holdfast/backend/site"
 	"holdfast/backend/site/configedit"
 	"holdfast/backend/site/conflict"
@@ -39,6 +42,9 @@ func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
 	}
 	u := &rollingUpgrade{cluster: startNodes(t, old), notes: map[string]string{}}
 	u.a, u.b = u.joinWith(t, old, "A"), u.joinWith(t, old, "B")
+	chat := channelstest.Start(t, channel.Slack) // A rule does nothing while its channel is missing.
+	chat.Config.Name = "Operations"
+	u.a.call(t, http.MethodPut, "/channels/"+chat.Config.ID.String(), chat.SaveRequest(), nil)
 	for name, text := range releasedConfiguration {
 		writeDraft(t, u.a, name, func(string) string { return text })
 	}
