@@ -34,7 +34,7 @@ func mailboxKind() record.Kind {
 			Name: connection.FieldSignIn, Label: "Authentication", Rule: record.RuleRegister, Type: record.TypeChoice,
 			Choices: []record.Choice{
 				{Key: connection.Password, Label: "Password"},
-				{Key: connection.Graph, Label: "Microsoft 365 (connection.Graph)"},
+				{Key: connection.Graph, Label: "Microsoft 365 (Graph)"},
 				{Key: connection.Microsoft, Label: "Microsoft 365"},
 				{Key: connection.Google, Label: "Google Workspace"},
 				{Key: connection.GoogleConsent, Label: "Google Workspace (user consent)"},
