@@ -13,6 +13,8 @@ func (s *activeSite) folderMigrationJob() scheduler.Job {
 	return scheduler.Job{
 		Name: "folder-migration", Label: i18n.T("jobs.folderMigration", "Moving rules and dashboards to their folders"),
 		Interval: 5 * time.Second,
-		Run:      scheduler.WithoutEnv(func(ctx context.Context) error { return s.config.MigrateFolders(ctx, s.replica.AllDevicesSupport) }),
+		Run: func(ctx context.Context, _ *scheduler.Env) error {
+			return s.config.MigrateFolders(ctx, s.replica.AllDevicesSupport)
+		},
 	}
 }

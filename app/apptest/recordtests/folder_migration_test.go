@@ -157,7 +157,8 @@ func TestAMovedRuleKeepsItsPublisherAndConfirmation(t *testing.T) {
 	complaint := apptest.Fields{"restricted_to": ana.CreateTeam(t, "HR", ana)}
 	failureOfRun(t, ana, ana.CreateIncident(t, complaint), 2)
 	ana.Settle(t)
-	apptest.Post[any](t, ana, automationReview, apptest.Fields{"key": fmt.Sprintf("chat-rules/a.yaml %x", sha256.Sum256([]byte(confirmed)))})
+	storedKey := fmt.Sprintf("chat-rules/a.yaml %x", sha256.Sum256([]byte(confirmed)))
+	apptest.Post[any](t, ana, automationReview, apptest.Fields{"key": storedKey})
 	if moves := migrateFolders(t, ana); len(moves) != 4 {
 		t.Fatalf("the migration changes %q", moves)
 	}
