@@ -22,8 +22,10 @@ var meanings = []struct {
 	// These are protected facts that not even an administrator changes for somebody else.
 	{record.Binding, "*.of_control *.of_audit privacy_request.privacy_subject"},
 	// Nobody joins a team or a customer, or gets equipment, access or subscriptions, because somebody else has left.
-	{record.Statement, `person.team team.members customer.members asset.user licence.users licence.devices supply.* access.*
-		person.status_services policy.must_read *.watchers *.mentioned`},
+	{record.Statement, `person.team team.members customer.members asset.user licence.users licence.devices supply.users supply.devices
+		access.* person.status_services policy.must_read *.watchers *.mentioned`},
+	// A webhook would receive the successor's restricted records, and a report would count the successor's work.
+	{record.Statement, "webhook.hook_teams report.service report.customer report.team"},
 	// These say what happened, or who a record is about.
 	{record.Statement, `*.caller *.links asset.lent_by asset.seen_in asset.supplier receipt.* visit.from_stock alert.alert_origin
 		alert.silenced_by *.of_incident problem.duplicate_of release.fixes measurement.* budget.* expense.*

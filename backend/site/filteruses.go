@@ -44,6 +44,9 @@ func FilterChecks(r *ReadContext) []Check {
 				ids = append(ids, r.Cache.Successor(id, succession.Everything))
 			}
 		}
+		for _, id := range fieldFilters(r.Kinds, saved) {
+			ids = append(ids, r.Cache.Successor(id, succession.Everything))
+		}
 		return slices.ContainsFunc(ids, func(id record.ID) bool {
 			return !slices.Contains(ids, r.Cache.Successor(id, succession.OpenWork)) &&
 				saved.Changed.At <= r.Cache.Get(id).Origin(succession.Field).At
@@ -64,6 +67,18 @@ func FilterChecks(r *ReadContext) []Check {
 		"Saved views and reports that filter by a replaced record: {{.count}}, including {{.titles}}. Add its successor to their filters.",
 		"count", len(titles), "titles", strings.Join(titles[:min(len(titles), outdatedNamedMax)], ", "),
 	)}}
+}
+
+// fieldFilters returns the records by which a saved query filters in fields of their own, such as a report's team. Those that pass to a
+// successor are left out.
+func fieldFilters(kinds record.Catalogue, saved *record.State) (ids []record.ID) {
+	kind, _ := kinds.Kind(saved.Kind)
+	for _, field := range kind.Fields {
+		if field.Rule == record.RuleRegister && field.Meaning == record.Statement && saved.Ref(field.Name) != (record.ID{}) {
+			ids = append(ids, saved.Ref(field.Name))
+		}
+	}
+	return ids
 }
 
 // savedQueries returns the reader's and the shared views, reports and targets that wanted accepts, given the names in their filters.

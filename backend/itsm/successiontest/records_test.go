@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"holdfast/app/apptest"
@@ -15,7 +16,7 @@ import (
 )
 
 // exemptFields are the references that the test cannot plant, with the reason. So are hidden ones and those of internal kinds, which are
-// the program's bookkeeping. backend/itsm/meanings.go gives the reasons for those that are planted but stay.
+// the program's bookkeeping.
 var exemptFields = map[string]string{
 	"restricted_to":  "it moves the record to another space; see TestRestrictedWorkIsNeitherCountedForNorGivenToOutsiders",
 	"deciders":       "the leader derives it from the approval, which has its own rules for inactive approvers",
@@ -64,22 +65,7 @@ type holder struct {
 	finished, late bool
 }
 
-// expected is the model: what the reference points at in the end.
-func (h holder) expected(w way) string {
-	switch {
-	case h.field.Meaning == record.Binding:
-		return "old"
-	case w.merges:
-		return "new"
-	case h.finished || h.field.Meaning == record.Statement:
-		return "old"
-	case w.hasSuccessor:
-		return "new"
-	case h.kind.Has(trait.Assignable) && (h.field.Name == "assignee" || h.field.Name == "team"):
-		return ""
-	}
-	return "old"
-}
+func (r reference) fate() fate { return fateOf(r.kind.Name, r.field.Name) }
 
 func (h holder) actual(o office, p pair) (found string) {
 	state := o.Record(o.t, h.id.String())
@@ -147,10 +133,10 @@ func checkReferences(t *testing.T, isSpecial bool) {
 			o.finish()
 			needed := map[string]bool{}
 			for _, h := range holders {
-				if got, want := h.actual(o, pairs[h.target]), h.expected(w); got != want {
+				if got, want := h.actual(o, pairs[h.target]), expected(h.kind.Name, h.field.Name, h.finished, w); got != want {
 					t.Errorf("%s.%s (finished: %t, late: %t) is %q, want %q", h.kind.Name, h.field.Name, h.finished, h.late, got, want)
 				}
-				needed[h.target] = needed[h.target] || !w.hasSuccessor && h.field.Meaning == record.Duty && h.field.Type == record.TypeRef
+				needed[h.target] = needed[h.target] || !w.hasSuccessor && h.fate() == passes && h.field.Type == record.TypeRef
 			}
 			for kind, want := range needed {
 				if got := o.isReported(pairs[kind].old.String()); got != want {
@@ -162,29 +148,50 @@ func checkReferences(t *testing.T, isSpecial bool) {
 	}
 }
 
-// checkPreview checks that "Where is this used?" shows every holder of a reference to the old record of a kind.
+// checkPreview checks that "Where is this used?" shows every holder of a reference to the old record of a kind, and what will happen to it.
 func (o office) checkPreview(kind string, p pair, holders []holder) {
 	groups := o.uses(p.old.String()).Groups
 	for _, h := range holders {
-		if h.target == kind && !slices.ContainsFunc(groups, func(g site.UseGroup) bool {
+		if h.target != kind {
+			continue
+		}
+		at := slices.IndexFunc(groups, func(g site.UseGroup) bool {
 			isListed := slices.ContainsFunc(g.Records, func(r site.Ref) bool { return r.ID == h.id.String() })
 			return g.Kind == h.kind.Name && g.Field == h.field.Name && isListed != h.finished && (isListed || g.Finished == 1)
-		}) {
+		})
+		if at < 0 {
 			o.t.Errorf("%s.%s (finished: %t) is not shown as a use", h.kind.Name, h.field.Name, h.finished)
+		} else if g := groups[at]; g.Passes != (h.fate() == passes) || g.Returns != returnsToQueue(g.Kind, g.Field) {
+			o.t.Errorf("%s.%s %s, but the preview says: passes %t, returns %t", g.Kind, g.Field, h.fate(), g.Passes, g.Returns)
 		}
 	}
 }
 
-func TestASuccessorInheritsDutiesButNeitherFactsNorAccess(t *testing.T) {
-	for want, names := range map[record.Meaning][][2]string{
-		record.Duty:      {{"incident", "assignee"}, {"mailbox", "team"}, {"rota", "members"}, {"service", "owner"}, {"asset", "links"}},
-		record.Statement: {{"incident", "caller"}, {"team", "members"}, {"access", "access_holder"}, {"change", "services"}},
-		record.Binding:   {{"device", "person"}, {"script_token", "acts_as"}, {"sign_in_method", "person"}, {"incident", "restricted_to"}},
-	} {
-		for _, name := range names {
-			kind, _ := itsm.Kinds().Kind(name[0])
-			if field, known := kind.Field(name[1]); !known || field.Meaning != want {
-				t.Errorf("%v has the meaning %d, want %d", name, field.Meaning, want)
+func TestTheModelNamesEveryReferenceOnceAndNothingElse(t *testing.T) {
+	known := map[string]bool{}
+	for _, r := range references(itsm.Kinds(), way{}) {
+		known[r.field.Name], known[r.kind.Name+"."+r.field.Name] = true, true
+		if r.fate() == "" {
+			t.Errorf("%s.%s is missing from fates: add it where a user would expect it", r.kind.Name, r.field.Name)
+		}
+	}
+	for _, groups := range fates {
+		for name := range strings.FieldsSeq(strings.Join(groups, " ")) {
+			if !known[name] {
+				t.Errorf("%s is in fates twice, or is no reference", name)
+			}
+			delete(known, name)
+		}
+	}
+}
+
+// No running test would notice if these passed on.
+func TestAuthorityThatCannotBePlantedNeverPassesOn(t *testing.T) {
+	authority := []string{"restricted_to", "deciders", "merged_into", "converted_from", "split_from"}
+	for _, kind := range itsm.Kinds() {
+		for _, field := range kind.Fields {
+			if field.IsReference() && (kind.Has(trait.Internal) || slices.Contains(authority, field.Name)) && field.Meaning != record.Binding {
+				t.Errorf("%s.%s can pass to another record", kind.Name, field.Name)
 			}
 		}
 	}

@@ -198,3 +198,27 @@ func TestAHandOverNeitherCausesNorSettlesAConflict(t *testing.T) {
 	}})
 	o.await(disputed, "assignee", kim)
 }
+
+func TestSuppliesPassToTheSuccessorsOfTheirStoreroomAndSupplier(t *testing.T) {
+	o := office{apptest.New(t), t}
+	pairs := o.newPairs([]string{"location", "supplier"})
+	toner := o.Create(t, "supply", fields{"title": "Toner", "location": "Old location", "supplier": "Old supplier"})
+	o.Settle(t)
+	for _, p := range pairs {
+		o.retire(p.old.String(), p.successor.String(), "archive")
+	}
+	o.WaitForField(t, toner, "supplier", "New supplier")
+	o.WaitForField(t, toner, "location", "New location")
+}
+
+func TestAWebhookDoesNotGainTheRestrictedRecordsOfASuccessor(t *testing.T) {
+	o := office{apptest.New(t), t}
+	p := o.newPairs([]string{"team"})["team"]
+	hook, draft := o.creation("webhook", "Feed", false, record.Mutation{Op: record.OpAdd, Field: "hook_teams", Value: record.Ref(p.old)})
+	o.save(draft)
+	o.retire(p.old.String(), p.successor.String(), "archive")
+	o.finish()
+	if teams := o.Record(t, hook.String()).Refs("hook_teams"); !slices.Equal(teams, []record.ID{p.old}) {
+		t.Errorf("the webhook includes the restricted records of %v", teams)
+	}
+}

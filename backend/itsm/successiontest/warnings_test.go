@@ -116,3 +116,15 @@ func TestHealthNamesTheFiltersThatLackASuccessor(t *testing.T) {
 	o.Settle(t)
 	apptest.AssertOmits(t, o.Body(t, "/sync/care"), "outdated_filters")
 }
+
+func TestAReportKeepsItsTeamAndHealthNamesIt(t *testing.T) {
+	o := office{apptest.New(t), t}
+	old, next := o.Create(t, "team", fields{"title": "Old team"}), o.Create(t, "team", fields{"title": "New team"})
+	report := o.Create(t, "report", fields{"title": "Intake", "figure": "created", "team": old})
+	o.retire(old, next, "archive")
+	o.finish()
+	o.await(report, "team", old)
+	apptest.AssertContains(t, o.Body(t, "/sync/care"), "1, including Intake.")
+	o.Set(t, report, "team", next)
+	apptest.AssertOmits(t, o.Body(t, "/sync/care"), "outdated_filters")
+}

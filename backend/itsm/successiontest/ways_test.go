@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
@@ -89,7 +90,7 @@ func (o office) finish() {
 }
 
 // creation returns the id and the draft of a record that has only a title, a status and the given values. The id is zero if a finished
-// one is wanted of a kind that cannot be closed.
+// one is wanted of a kind that can neither be closed nor end.
 func (o office) creation(kindName, title string, finished bool, values ...record.Mutation) (record.ID, record.Draft) {
 	kind, _ := o.Desk().Kinds().Kind(kindName)
 	c := desk.Creation{Kind: kindName, Action: desk.ActionImport, Fields: map[string]record.Value{kind.Title: record.Text(title)}}
@@ -103,6 +104,9 @@ func (o office) creation(kindName, title string, finished bool, values ...record
 				c.Fields[kind.Fields[status].Name] = record.Text(state.Key)
 			}
 		}
+	}
+	if _, hasEnd := kind.Field("end"); finished && hasEnd && len(c.Fields) == 1 { // such as a visit, which has no status
+		c.Fields["end"] = record.Instant(clock.At(o.Clock.Now().AddDate(0, 0, -2)))
 	}
 	if finished && len(c.Fields) == 1 {
 		return record.ID{}, record.Draft{}
