@@ -9,54 +9,87 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
 
-var (
-	seedCount = flag.Uint64("seeds", 1, "the number of generated offices")
-	firstSeed = flag.Uint64("first-seed", 23, "the seed of the first one")
+const (
+	plainSeeds, extendedSeeds = 3, 9
+	defaultFirstSeed          = 1
+	rounds                    = 2
 )
 
-const rounds = 5
+var (
+	seedCount = flag.Uint64("seeds", plainSeeds, "the number of generated offices")
+	firstSeed = flag.Uint64("first-seed", defaultFirstSeed, "the seed of the first one")
+)
 
-var kindsPerRound = append([]string{"incident", "incident", "request", "task", "change"}, slices.Repeat([]string{"inspection"}, 4)...)
+var kindsPerRound = []string{"incident", "incident", "request", "task", "change", "change", "inspection", "inspection", "inspection"}
 
-func TestEveryPlaceShowsTheSameCounts(t *testing.T) {
-	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
+func TestEveryPlaceShowsTheSameCounts(t *testing.T) { checkOffices(t, *firstSeed, *seedCount) }
+
+func TestEveryPlaceShowsTheSameCountsInMoreOffices(t *testing.T) {
+	testtier.Slow(t)
+	checkOffices(t, defaultFirstSeed+plainSeeds, extendedSeeds)
+}
+
+// checkOffices runs an office for each seed. Any plainSeeds in a row have records of every kind with a workflow, and use every verb.
+func checkOffices(t *testing.T, first, count uint64) {
+	var used sync.Map
+	var finished atomic.Uint64
+	t.Cleanup(func() {
+		for verb := range verbs {
+			if _, isUsed := used.Load(verb); !isUsed && finished.Load() >= plainSeeds {
+				t.Errorf("no record accepted %q", verb)
+			}
+		}
+	})
+	for seed := first; seed < first+count; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := newOffice(t, seed)
-			for _, kind := range o.Desk().Kinds() {
-				if _, hasWorkflow := o.Desk().Workflow(kind.Name); hasWorkflow {
-					o.create(kind.Name)
-					o.create(kind.Name)
-					if o.Settle(t); o.Tables().For(kind.Name).Len() == 0 {
-						t.Errorf("no %s could be created", kind.Name)
-					}
-				}
-			}
-			names, unused := slices.Sorted(maps.Keys(verbs)), maps.Clone(verbs)
+			o.takeTurnOfKinds(seed)
+			// Each office does a few things much more often than the others, so that they meet themselves and each other.
+			names := slices.Sorted(maps.Keys(verbs))
+			names = append(names, slices.Repeat([]string{pick(o, names...), pick(o, names...), pick(o, names...)}, 3)...)
 			for range rounds {
 				for _, kind := range kindsPerRound {
 					o.create(kind)
 				}
 				o.finishFollowUps()
-				for _, at := range o.random.Perm(len(names)) {
+				for step, at := range o.random.Perm(len(names)) {
 					if o.do(names[at]) {
-						delete(unused, names[at])
+						used.Store(names[at], true)
+					}
+					if step == len(names)/2 || step == len(names)-1 {
+						o.compare()
 					}
 				}
-				o.compare()
 			}
-			for verb := range unused {
-				t.Errorf("no record accepted %q", verb)
-			}
+			finished.Add(1)
 		})
+	}
+}
+
+// takeTurnOfKinds creates records of the seed's share of the kinds. The first comparison includes that share, even where it is empty.
+func (o *office) takeTurnOfKinds(seed uint64) {
+	for at, kind := range o.Desk().Kinds() {
+		if (uint64(at)+seed)%plainSeeds != 0 {
+			o.compared[kind.Name] = nil
+		} else if _, hasWorkflow := o.Desk().Workflow(kind.Name); hasWorkflow {
+			o.create(kind.Name)
+			o.create(kind.Name)
+			if o.Settle(o.t); o.Tables().For(kind.Name).Len() == 0 {
+				o.t.Errorf("no %s could be created", kind.Name)
+			}
+		}
 	}
 }
 
@@ -67,19 +100,26 @@ type comparison struct {
 	differences []string
 }
 
-// compare repeats a comparison during which a background job has written.
+// compare repeats a comparison during which a background job has written. It leaves out the kinds whose records are as they were the
+// last time.
 func (o *office) compare() {
+	var changed map[string]items
 	differences := waittest.For(o.t, "an undisturbed comparison", func() ([]string, bool) {
 		before := o.Store().Revision()
 		o.Settle(o.t)
 		c, all := &comparison{office: o}, o.items()
+		changed = map[string]items{}
+		for _, kind := range o.Desk().Kinds() {
+			last, wasCompared := o.compared[kind.Name]
+			if own := all.of(kind.Name); !kind.Has(trait.Internal) && (!wasCompared || !slices.Equal(last, own)) {
+				changed[kind.Name] = own
+			}
+		}
 		c.comparePortal(all)
 		for _, c.person = range []string{o.ana, o.tom} {
 			visible := all.where(func(i item) bool { return !i.isArchived && (!i.isRestricted || c.person == o.ana) })
-			for _, kind := range o.Desk().Kinds() {
-				if !kind.Has(trait.Internal) { // no screen counts those
-					c.compareKind(&kind, visible.of(kind.Name))
-				}
+			for _, kind := range slices.Sorted(maps.Keys(changed)) {
+				c.compareKind(o.kind(kind), visible.of(kind))
 			}
 			c.compareTickets(visible.where(item.isTicket))
 			c.compareJobs(visible.of("incident", "request", "task").inViews(c.person)["mine"])
@@ -92,6 +132,7 @@ func (o *office) compare() {
 	if len(differences) > 0 {
 		o.t.Fatal(strings.Join(differences, "\n"))
 	}
+	maps.Copy(o.compared, changed)
 }
 
 func (c *comparison) expect(place string, got, want any) {
@@ -133,7 +174,8 @@ func (c *comparison) expectTotal(path string, want items) {
 func (c *comparison) compareKind(kind *record.Kind, all items) {
 	status := statusField(kind)
 	for view, want := range all.inViews(c.person) {
-		if view != "all" && status == "" || (view == "mine" || view == "unassigned") && responsibleField(kind) == "" {
+		if view != "all" && status == "" || (view == "mine" || view == "unassigned") && responsibleField(kind) == "" ||
+			view == "team" && !kind.Has(trait.Assignable) {
 			continue
 		}
 		selection, report := "?limit=1&kind="+kind.Name+"&view="+view, "/reports/count?kind="+kind.Name
@@ -200,7 +242,7 @@ func (c *comparison) compareChanges(all items) {
 	c.expect("the success rate of the report", []int{int(report.Total*float64(report.Count)/100 + 0.5), report.Count}, want)
 }
 
-var portalRow = regexp.MustCompile(`(?s)>(Work \d+)</a>.*?class="status (\w*)"`)
+var portalRow = regexp.MustCompile(`(?s)>([^<>]*Work \d+[^<]*)</a>.*?class="status (\w*)"`)
 
 var olderTickets = regexp.MustCompile(`plain" href="\?from=\d+`)
 
@@ -220,5 +262,6 @@ func (c *comparison) comparePortal(all items) {
 		}
 	}
 	slices.Sort(got)
+	slices.Sort(want)
 	c.expect("the portal", got, want)
 }

@@ -12,6 +12,7 @@ type item struct {
 	id, kind, title, status, phase               string
 	responsible, caller, mergedInto, closureCode string
 	asset                                        string // of an inspection
+	teamMember                                   string // the only member of its team
 	isElsewhere                                  bool   // it is at another site than Ana and Tom
 	isArchived, isRestricted, isLate, isFormer   bool
 }
@@ -48,6 +49,7 @@ func (all items) inViews(person string) map[string]items {
 	return map[string]items{
 		"all": all, "open": open,
 		"mine":       open.where(func(i item) bool { return i.responsible == person }),
+		"team":       open.where(func(i item) bool { return i.teamMember == person }),
 		"unassigned": open.where(func(i item) bool { return i.responsible == "" }),
 		"overdue":    open.where(func(i item) bool { return i.isLate }),
 	}
@@ -104,6 +106,9 @@ func (o *office) itemOf(state *record.State) item {
 		responsible: ref(responsibleField(kind)), caller: ref("caller"), mergedInto: ref("merged_into"),
 		closureCode: state.Text("close_code"), isArchived: state.Archived, isRestricted: ref("restricted_to") != "",
 		isFormer: state.Shown("converted").AsFlag(), asset: ref("inspected_asset"), isElsewhere: state.Space.Site() != "LYO",
+	}
+	if ref("team") == o.team {
+		i.teamMember = o.ana
 	}
 	if machine, exists := o.Desk().Workflow(i.kind); exists {
 		i.phase = string(machine.Phase(i.status))

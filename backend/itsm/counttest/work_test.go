@@ -39,6 +39,8 @@ type office struct {
 	portal                       func(page string) string
 
 	created  int
+	focus    string                   // the title of the record that was worked on last
+	compared map[string]items         // by kind, as of the last comparison
 	timeOpen map[string]time.Duration // by title, which a move and a conversion keep
 	causeOf  map[string]string        // the change by the title of an incident
 }
@@ -53,7 +55,7 @@ func must(t *testing.T, err error) {
 func newOffice(t *testing.T, seed uint64) *office {
 	o := &office{
 		App: apptest.New(t, apptest.FrozenAt(apptest.OfficeStart)), t: t, random: rand.New(rand.NewPCG(seed, 0)),
-		timeOpen: map[string]time.Duration{}, causeOf: map[string]string{},
+		timeOpen: map[string]time.Duration{}, causeOf: map[string]string{}, compared: map[string]items{},
 	}
 	for file, kind := range map[string]string{"standard": "incident", "request": "request"} {
 		policy := fmt.Sprintf("label: %s\nkind: %s\ndefault: true\ncalendar: always\npromises:\n", file, kind)
@@ -75,10 +77,10 @@ func newOffice(t *testing.T, seed uint64) *office {
 func (o *office) openPortal() {
 	settings, secret := o.Create(o.t, "portal", object{"title": "Help"}), []byte("test")
 	handler := portal.New(portal.Config{Node: o.GatewayNode, Secret: secret, Address: "http://localhost/portal/"})
-	session := base64.RawURLEncoding.EncodeToString([]byte(o.Clock.Day(2) + " " + o.eva))
-	signature := hmac.New(sha256.New, secret)
-	signature.Write([]byte("portal " + settings + "holdfast_visitor " + session))
 	o.portal = func(page string) string {
+		session := base64.RawURLEncoding.EncodeToString([]byte(o.Clock.Day(2) + " " + o.eva))
+		signature := hmac.New(sha256.New, secret)
+		signature.Write([]byte("portal " + settings + "holdfast_visitor " + session))
 		request, response := httptest.NewRequest(http.MethodGet, "http://localhost/portal/"+page, nil), httptest.NewRecorder()
 		request.Header.Set("Cookie", fmt.Sprintf("holdfast_visitor=%s.%x", session, signature.Sum(nil)))
 		handler.ServeHTTP(response, request)
@@ -154,7 +156,7 @@ func (o *office) transition(i item, to string) bool {
 			with[field] = cmp.Or(known[field], "As agreed")
 		}
 	}
-	return o.edit(i, object{"op": "transition", "to": to, "with": with})
+	return i.status != to && o.edit(i, object{"op": "transition", "to": to, "with": with})
 }
 
 // verbs are the kinds of work. Each acts on one record, and may use the others.
@@ -166,15 +168,30 @@ var verbs = map[string]func(o *office, i item, all items) bool{
 	},
 	"hold":    func(o *office, i item, _ items) bool { return o.transition(i, "on_hold") },
 	"resolve": func(o *office, i item, _ items) bool { return o.transition(i, "resolved") },
+	"cancel":  func(o *office, i item, _ items) bool { return o.transition(i, "cancelled") },
+	"close":   func(o *office, i item, _ items) bool { return o.transition(i, "closed") },
 	"resume":  func(o *office, i item, _ items) bool { return o.transition(i, "in_progress") },
 	"assign": func(o *office, i item, _ items) bool {
 		return o.set(i, responsibleField(o.kind(i.kind)), pick[any](o, o.ana, o.tom, nil))
+	},
+	"route": func(o *office, i item, _ items) bool { return o.set(i, "team", pick[any](o, o.team, o.team, nil)) },
+	"assign in bulk": func(o *office, i item, all items) bool {
+		change := object{"op": "set", "field": "assignee", "value": pick[any](o, o.ana, o.tom, nil)}
+		return o.post("/records/changes", object{"records": []string{i.id, pick(o, all.of(i.kind)...).id}, "changes": []object{change}})
+	},
+	"change the requester": func(o *office, i item, _ items) bool {
+		return i.isTicket() && o.set(i, "caller", map[bool]string{true: o.tom, false: o.eva}[i.caller == o.eva])
+	},
+	"reschedule": func(o *office, i item, _ items) bool {
+		_, isDated := o.kind(i.kind).Field("due_on")
+		return isDated && o.set(i, "due_on", o.Clock.Day(pick(o, -1, 0, 1)))
 	},
 	"archive": func(o *office, i item, _ items) bool { return !i.isArchived && o.edit(i, object{"op": "archive"}) },
 	"restore": func(o *office, i item, _ items) bool { return i.isArchived && o.edit(i, object{"op": "restore"}) },
 	"restrict": func(o *office, i item, _ items) bool {
 		return i.responsible != o.tom && o.set(i, "restricted_to", o.team)
 	},
+	"lift the restriction": func(o *office, i item, _ items) bool { return i.isRestricted && o.set(i, "restricted_to", nil) },
 	"merge": func(o *office, i item, all items) bool {
 		return o.set(i, "merged_into", pick(o, all.where(item.isTicket)...).id)
 	},
@@ -201,30 +218,37 @@ var verbs = map[string]func(o *office, i item, all items) bool{
 	"pass":     func(o *office, i item, _ items) bool { return o.inspect(i, "pass") },
 	"fail":     func(o *office, i item, _ items) bool { return o.inspect(i, "fail") },
 	"register": func(o *office, _ item, _ items) bool { return o.register() },
-	"wait": func(o *office, _ item, all items) bool {
-		const length = 15 * time.Minute
-		for _, i := range all.where(item.isTicket).once() {
-			machine, _ := o.Desk().Workflow(i.kind)
-			if machine.Phase(o.Record(o.t, i.id).Text("status")) == "open" {
-				o.timeOpen[i.title] += length
-			}
-		}
-		o.Clock.Advance(length)
-		return true
+	"wait":     func(o *office, _ item, all items) bool { return o.wait(15*time.Minute, all) },
+	"wait long": func(o *office, _ item, all items) bool {
+		return o.wait(pick(o, 10*time.Minute+time.Second, 24*time.Hour), all)
 	},
 }
 
-// do tries a verb on the generated records in random order, usually tickets first, until one accepts it.
+func (o *office) wait(length time.Duration, all items) bool {
+	for _, i := range all.where(item.isTicket).once() {
+		machine, _ := o.Desk().Workflow(i.kind)
+		if machine.Phase(o.Record(o.t, i.id).Text("status")) == "open" {
+			o.timeOpen[i.title] += length
+		}
+	}
+	o.Clock.Advance(length)
+	return true
+}
+
+// do tries a verb on the generated records in random order until one accepts it. It usually begins with tickets, and often with the
+// record that was worked on last, so that one thing after another happens to it.
 func (o *office) do(verb string) bool {
 	all := o.items().where(func(i item) bool {
 		return strings.HasPrefix(strings.TrimPrefix(i.title, "Inspection failed: "), "Work ") && i.phase != ""
 	})
 	o.random.Shuffle(len(all), func(a, b int) { all[a], all[b] = all[b], all[a] })
-	tickets := all.where(item.isTicket)
-	for _, i := range slices.Concat(pick(o, tickets, tickets, nil), all) {
+	tickets, focused := all.where(item.isTicket), all.once().where(func(i item) bool { return i.title == o.focus })
+	for _, i := range slices.Concat(pick(o, focused, nil), pick(o, tickets, tickets, nil), all) {
 		if verbs[verb](o, i, all) {
 			o.t.Logf("%s: %s %s (%s)", verb, i.kind, i.title, i.status)
+			o.focus = i.title
 			o.finishFollowUps()
+			o.Body(o.t, "/reports/backlog") // an open dashboard makes the cached facts follow every step
 			return true
 		}
 	}
