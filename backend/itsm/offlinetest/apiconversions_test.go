@@ -72,7 +72,7 @@ func TestConversionsAndSplitsMeetOtherWork(t *testing.T) {
 	does := func(by int, name string, variant int) step {
 		return step{vocabulary[slices.IndexFunc(vocabulary, func(v verb) bool { return v.name == name })], by, variant, true}
 	}
-	site := newSite(t)
+	site := newConfiguredSite(t)
 	for name, steps := range map[string][]step{
 		"start":   {does(ana, "starts", 0), does(ben, "converts", 0)},
 		"rule":    {does(ben, "logs", 1), does(ben, "converts", 0), does(ben, "reroutes", 1)},

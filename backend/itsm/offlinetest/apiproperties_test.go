@@ -25,6 +25,7 @@ type deed struct {
 	creates      []string // names for records of that kind; one name stands for one record, whoever creates it
 	claim        string   // two people with the same claim did double work
 	label        string   // the asset tag that it registers
+	tag          string   // that it adds to the record
 	reading      int      // what it read off the pump's meter
 	triggersRule bool
 	isJob        bool // it has a file and used a part
@@ -190,6 +191,33 @@ func (x *trial) doubleWorkIsFlagged() {
 		own := apptest.Get[review](x.t, x.deviceOf(d.by), "/conflicts?mine=true").DoubleWork
 		if !slices.ContainsFunc(own, func(f finding) bool { return slices.Contains(f.Records, reference{d.record}) }) {
 			x.violate("the double work is not flagged to its author: %v", d)
+		}
+	}
+}
+
+func (x *trial) tagsAddUp() {
+	for _, d := range x.deedsWhere(func(d *deed) bool { return d.tag != "" }) {
+		if tags := fmt.Sprint(show(x.t, x.leader, d.record)["tags"].Value); strings.Count(tags, d.tag) != 1 {
+			x.violate("the tags are %s: %v", tags, d)
+		}
+	}
+}
+
+// devicesAgree requires the leader's values on every laptop, for each record that somebody has worked on.
+func (x *trial) devicesAgree() {
+	records := map[string]bool{x.ticket: true}
+	for _, d := range x.deedsWhere(func(d *deed) bool { return d.record != "" }) {
+		records[d.record] = true
+	}
+	for _, id := range slices.Sorted(maps.Keys(records)) {
+		want := show(x.t, x.leader, id)
+		for _, person := range onLaptops {
+			got := show(x.t, x.devices[person], id)
+			for _, field := range slices.Sorted(maps.Keys(want)) {
+				if got.text(field) != want.text(field) {
+					x.violate("%s sees the %s %q, and Ana %q", names[person], field, got.text(field), want.text(field))
+				}
+			}
 		}
 	}
 }

@@ -40,7 +40,7 @@ type site struct {
 	choicesFile       string            // its original text
 }
 
-func newSite(t *testing.T) *site {
+func newSite(t testing.TB) *site {
 	leader, first, second := apptest.NewOffice(t)
 	s := &site{leader: leader, devices: []*apptest.App{leader, first, second}}
 	for _, device := range s.devices {
@@ -53,8 +53,15 @@ func newSite(t *testing.T) *site {
 	s.phone = leader.OnPhone(s.people[dora])
 	s.service, s.supplier = leader.Create(t, "service", object{"title": "VPN"}), leader.Create(t, "supplier", object{"title": "Acme"})
 	s.team, s.firstIDs = leader.Create(t, "team", object{"title": "Field service"}), map[string]string{}
-	s.staff = newStaff(t, leader)
-	s.choicesFile = apptest.Get[configFile](t, leader, "/config/file?path=choices.yaml").Text
+	s.sync(t)
+	return s
+}
+
+// newConfiguredSite adds the channel, the rules and the custom field that the whole vocabulary needs.
+func newConfiguredSite(t testing.TB) *site {
+	s := newSite(t)
+	s.staff = newStaff(t, s.leader)
+	s.choicesFile = apptest.Get[configFile](t, s.leader, "/config/file?path=choices.yaml").Text
 	s.draft(t, "automation/plotter.yaml", fmt.Sprintf(ruleFile, "plotter", ""))
 	s.draft(t, "automation/scanner.yaml", fmt.Sprintf(ruleFile, "scanner", ", status: in_progress, reply: We are working on it."))
 	s.resetConfiguration(t)
@@ -63,7 +70,7 @@ func newSite(t *testing.T) *site {
 
 type configFile struct{ Text, Commit string }
 
-func (s *site) draft(t *testing.T, name, text string) {
+func (s *site) draft(t testing.TB, name, text string) {
 	path, before := "/config/file?path="+name, configFile{}
 	if status, _ := s.leader.Fetch(t, path); status == http.StatusOK {
 		before = apptest.Get[configFile](t, s.leader, path)
@@ -73,7 +80,7 @@ func (s *site) draft(t *testing.T, name, text string) {
 	}
 }
 
-func (s *site) publish(t *testing.T) {
+func (s *site) publish(t testing.TB) {
 	result := apptest.Post[object](t, s.leader, "/config/publish", object{"message": "Change the forms"})
 	if result["state"] != "published" && result["state"] != "waiting" {
 		t.Fatalf("the publication ends with %v", result)
@@ -82,18 +89,18 @@ func (s *site) publish(t *testing.T) {
 	waittest.Equal(t, "the configuration", fmt.Sprint(result["commit"]), func() string { return configuration(t, s.leader) })
 }
 
-func configuration(t *testing.T, device *apptest.App) string {
+func configuration(t testing.TB, device *apptest.App) string {
 	return apptest.Get[configFile](t, device, "/config").Commit
 }
 
-func (s *site) resetConfiguration(t *testing.T) {
+func (s *site) resetConfiguration(t testing.TB) {
 	s.draft(t, "fields/cost.yaml", fmt.Sprintf(costCentreFile, false))
 	s.draft(t, "choices.yaml", s.choicesFile)
 	s.publish(t)
 	s.awaitConfiguration(t)
 }
 
-func (s *site) awaitConfiguration(t *testing.T) {
+func (s *site) awaitConfiguration(t testing.TB) {
 	want := configuration(t, s.leader)
 	for _, device := range s.devices[ben:] {
 		waittest.Equal(t, "the laptop's configuration", want, func() string { return configuration(t, device) })
@@ -101,7 +108,7 @@ func (s *site) awaitConfiguration(t *testing.T) {
 }
 
 // sync waits until every device has everybody's edits.
-func (s *site) sync(t *testing.T) {
+func (s *site) sync(t testing.TB) {
 	for _, device := range s.devices {
 		device.WaitCommitted(t)
 	}
@@ -112,7 +119,7 @@ func (s *site) sync(t *testing.T) {
 }
 
 // count returns the number of records of a kind that are not archived.
-func (s *site) count(t *testing.T, kind string) int {
+func (s *site) count(t testing.TB, kind string) int {
 	return apptest.Get[struct{ Total int }](t, s.leader, "/records?view=all&limit=1&kind="+kind).Total
 }
 
@@ -128,7 +135,7 @@ type shownField struct {
 type shownRecord map[string]shownField
 
 // show returns nil if the device does not have the record. Like the screen, it follows a conversion. It adds the fields id and kind.
-func show(t *testing.T, device *apptest.App, id string) shownRecord {
+func show(t testing.TB, device *apptest.App, id string) shownRecord {
 	if status, _ := device.Fetch(t, "/records/"+id); status == http.StatusNotFound {
 		return nil
 	}

@@ -23,7 +23,7 @@ type staff struct {
 	sms    *channelstest.StandIn
 }
 
-func newStaff(t *testing.T, leader *apptest.App) staff {
+func newStaff(t testing.TB, leader *apptest.App) staff {
 	s := staff{sms: channelstest.Start(t, channel.HTTPSMS)}
 	apptest.Call[any](t, leader, http.MethodPut, "/channels/"+s.sms.Config.ID.String(), s.sms.SaveRequest())
 	leader.Set(t, s.sms.Config.ID.String(), channel.FieldRate, 6000)

@@ -47,6 +47,7 @@ var vocabulary = []verb{
 	{"renews", atDesks, (*trial).renew, (*trial).prepareContract},
 	{"adds a person", atDesks, (*trial).addPerson, nil},
 	{"converts", atDesks, (*trial).convert, (*trial).prepareTeam},
+	{"tags", atDesks, (*trial).tag, nil},
 	{"splits", atDesks, (*trial).split, (*trial).prepareMessage},
 	{"inspects", everybody, (*trial).inspect, (*trial).prepareInspection},
 	{"reads a meter", atDesks, (*trial).readMeter, (*trial).prepareInspection},
@@ -187,6 +188,12 @@ func (x *trial) planVisit(s step) *deed {
 func (x *trial) note(s step) *deed {
 	d := &deed{record: x.target(s), typed: x.word("Note", len(x.deeds))}
 	x.devices[s.by].Comment(x.t, show(x.t, x.devices[s.by], d.record).text("id"), []string{"notes", "replies"}[s.variant], d.typed)
+	return d
+}
+
+func (x *trial) tag(s step) *deed {
+	d := &deed{record: x.target(s), tag: x.word("tag", s.variant)}
+	x.devices[s.by].Edit(x.t, show(x.t, x.devices[s.by], d.record).text("id"), object{"op": "add", "field": "tags", "value": d.tag})
 	return d
 }
 

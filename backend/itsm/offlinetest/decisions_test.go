@@ -1,8 +1,8 @@
 package offlinetest
 
 import (
-	"errors"
 	"flag"
+	"fmt"
 	"maps"
 	"slices"
 	"testing"
@@ -15,10 +15,14 @@ import (
 	"holdfast/backend/itsm/desktest"
 )
 
-// TestMain fixes the seed and the number of sequences for each kind. -rapid.seed and -rapid.checks override them.
+const defaultSeed = 1
+
+// TestMain fixes the seed and the number of sequences for each kind. Rapid's flags override them.
 func TestMain(m *testing.M) {
-	if err := errors.Join(flag.Set("rapid.seed", "1"), flag.Set("rapid.checks", "100"), flag.Set("rapid.nofailfile", "true")); err != nil {
-		panic(err)
+	for name, value := range map[string]any{"seed": defaultSeed, "checks": 100, "nofailfile": true, "shrinktime": "2m"} {
+		if err := flag.Set("rapid."+name, fmt.Sprint(value)); err != nil {
+			panic(err)
+		}
 	}
 	m.Run()
 }
