@@ -22,6 +22,7 @@ func sourceImporting(pkg string, imports ...string) string {
 var forbiddenImports = []struct{ file, imported string }{
 	{"backend/desk/desk.go", "holdfast/app/api"},
 	{"backend/desk/desk_test.go", "holdfast/sync/node"},
+	{"backend/itsm/connection/service/secrets.go", "holdfast/backend/itsm/mail/service"},
 	{"backend/engine/store/store.go", "holdfast/frontend"},
 	{"sync/node/node.go", "holdfast/app/program"},
 	{"sync/node/node.go", "holdfast/backend/itsm/ticket"},
