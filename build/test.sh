@@ -39,7 +39,7 @@ simulation    15 compute  many replicas in a seeded simulation: 200 seeds, and t
 cross         15 compute  the program type-checks for Windows, with and without its window, and for macOS
 desktop       12 compute  the program with its window builds, and the window's own tests
 old-releases  12 compute  the latest release builds, so that the scenarios can run it beside this version
-released      15 compute  data of released programs still opens, and scripts written for them still work (../shared/released)
+released      15 compute  the data of every release opens, and scripts for the latest one work (../shared/released)
 advisories     8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
 specimen       8 compute  the program builds with the example area, which the journeys use
 tools          8 compute  the tests of build/tools
@@ -291,7 +291,6 @@ stage_released() {
   for check in "${checks[@]}"; do
     echo "== $(basename "$(dirname "$check")")"
     run_release_check "$(dirname "$check")" || failed=1
-    [ ! -e "$(dirname "$check")/api-client.sh" ] || run_against_new_site "$(dirname "$check")/api-client.sh" || failed=1
   done
   return $failed
 }
@@ -305,25 +304,6 @@ run_release_check() {
     "$copy/check.sh" "$bin/holdfast"
   status=$?
   rm -rf "$copy"
-  return $status
-}
-# run_against_new_site SCRIPT: creates a temporary site, serves it on loopback and runs SCRIPT URL TOKEN.
-run_against_new_site() {
-  local folder program status=1
-  folder=$(mktemp -d) || return 1
-  "$bin/holdfast" init --site TST --name Test --person Tess --recovery-key "$folder/key" --data "$folder/data" || { rm -rf "$folder"; return 1; }
-  "$bin/holdfast" serve --peers 127.0.0.1:0 --data "$folder/data" --ready "$folder/ready" >"$folder/log" 2>&1 &
-  program=$!
-  until [ -s "$folder/ready" ] || ! kill -0 "$program" 2>/dev/null; do sleep 0.1; done
-  if [ -s "$folder/ready" ]; then
-    "$1" "$(jq -r .url "$folder/ready")" "$(jq -r .token "$folder/ready")"
-    status=$?
-  else
-    tail -n 20 "$folder/log"
-  fi
-  kill "$program" 2>/dev/null
-  wait "$program"
-  rm -rf "$folder"
   return $status
 }
 

@@ -67,17 +67,41 @@ func TestGuidesAreInReadingOrder(t *testing.T) {
 }
 
 func TestNoLinkIsBroken(t *testing.T) {
-	for _, file := range append(markdownFiles(t, os.DirFS(".")), "../../README.md") {
+	outside := []string{"../../README.md", "../../.github/CONTRIBUTING.md", "../../.github/SECURITY.md"}
+	for _, file := range append(markdownFiles(t, os.DirFS(".")), outside...) {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, found := range markdownLink.FindAllStringSubmatch(string(text), -1) {
-			if _, err := os.Stat(path.Join(path.Dir(file), found[3])); err != nil {
+			target := file
+			if found[3] != "" {
+				target = path.Join(path.Dir(file), found[3])
+			}
+			_, anchor, hasAnchor := strings.Cut(strings.TrimSuffix(found[0], ")"), "]("+found[3]+"#")
+			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s: %v", file, err)
+			} else if hasAnchor && !slices.Contains(anchorsOf(t, target), anchor) {
+				t.Errorf("%s: %s has no heading for #%s", file, target, anchor)
 			}
 		}
 	}
+}
+
+// anchorsOf returns the anchors of a page's headings, as GitHub derives them.
+func anchorsOf(t *testing.T, file string) (anchors []string) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	punctuation := regexp.MustCompile(`[^\pL\pN _-]`)
+	for line := range strings.Lines(string(text)) {
+		if heading, ok := strings.CutPrefix(strings.TrimLeft(line, "#"), " "); ok && line[0] == '#' {
+			anchors = append(anchors, strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(heading), ""), " ", "-"))
+		}
+	}
+	return anchors
 }
 
 func TestLinksLeadOnlyToPagesOfTheManual(t *testing.T) {
@@ -90,18 +114,7 @@ func TestLinksLeadOnlyToPagesOfTheManual(t *testing.T) {
 	}
 }
 
-func TestReleasedPageNamesStillOpenAPage(t *testing.T) {
-	unchanged := strings.Fields(`find-tickets get-help personal-data take-stock work-on-a-ticket
-		emergency-readme emergency-backup emergency-damaged-node emergency-found-laptop emergency-lost-majority emergency-lost-node
-		emergency-nodes-apart emergency-rebuild-from-a-laptop emergency-restore emergency-restored-node emergency-returned-node
-		emergency-stolen-laptop emergency-three-nodes
-		reference-assets reference-automation reference-changes reference-continuity reference-contracts reference-data-folder
-		reference-governance reference-knowledge reference-monitoring reference-stock reference-time-zones`)
-	for _, name := range unchanged {
-		if page, ok := Lookup("de", name); !ok || page.Name != name {
-			t.Errorf("%s opens %q", name, page.Name)
-		}
-	}
+func TestThePagesForContributorsAreNotInTheProgram(t *testing.T) {
 	if _, ok := Lookup("en", "architecture"); ok {
 		t.Error("a page for contributors is in the manual")
 	}

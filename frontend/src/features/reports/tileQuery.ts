@@ -17,7 +17,7 @@ export function queryOfTile(tile: Tile, time: Time): ReportQuery {
   return { ...query, ...time, ...(unbounded && { compare: false }) };
 }
 
-/** Returns the tile for a query. Defaults are left out, so that older releases can show a dashboard that uses nothing new. */
+/** Returns the tile for a query. Defaults are left out, which keeps the dashboard's file short. */
 export function tileOfQuery(
   query: ReportQuery,
   { title, width, ownPeriod }: { title: string; width: number; ownPeriod: boolean },
