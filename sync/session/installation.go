@@ -36,8 +36,8 @@ func (s *Session) awaitInstallation(state *spaceState) error {
 	return s.asViolation(err)
 }
 
-// awaitInstallationFor waits for a running installation if m builds on its result. Only a peer that sends no previews meanwhile sends such a
-// message that early.
+// awaitInstallationFor waits for a running installation if m builds on its result. Only a peer that sends no previews meanwhile sends
+// such a message that early.
 func (s *Session) awaitInstallationFor(m Message) error {
 	var space record.Space
 	switch m := m.(type) {

@@ -52,7 +52,8 @@ func buildRelease(commit string) (program string, err error) {
 	}
 	// Without optimisation, the release compiles faster. Its libraries come from the build cache.
 	build := exec.Command(
-		"go", "build", "-gcflags=holdfast/...=-N -l -dwarf=false", "-ldflags=-s -w -X main.version="+latestVersion, "-o", program+".part", ".",
+		"go", "build", "-gcflags=holdfast/...=-N -l -dwarf=false", "-ldflags=-s -w -X main.version="+latestVersion,
+		"-o", program+".part", ".",
 	)
 	build.Dir = folder
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")

@@ -50,7 +50,9 @@ func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
 	}
 	commit := publishFiles(t, u.a, nil)
 	for _, d := range u.allDevices() {
-		await(t, d.name+" follows the rules", syncTimeout, func() bool { return get[configedit.ConfigStatus](t, d, "/config").Commit == commit })
+		await(t, d.name+" follows the rules", syncTimeout, func() bool {
+			return get[configedit.ConfigStatus](t, d, "/config").Commit == commit
+		})
 	}
 	u.b.restartWith(t, "")
 	u.work(t, "with old nodes")
@@ -145,9 +147,11 @@ func (u *rollingUpgrade) checkSharedConfiguration(t *testing.T) {
 	})
 	for _, d := range []*device{u.a, u.b} {
 		await(t, d.name+" follows the old laptop's publication", syncTimeout, func() bool {
-			return get[configedit.ConfigStatus](t, d, "/config").Commit == commit && strings.Contains(string(d.getRaw(t, "/meta")), "All hands")
+			return get[configedit.ConfigStatus](t, d, "/config").Commit == commit &&
+				strings.Contains(string(d.getRaw(t, "/meta")), "All hands")
 		})
-		if boards := string(d.getRaw(t, "/dashboards")); !strings.Contains(boards, "Plain board") || !strings.Contains(boards, "Rich board") {
+		boards := string(d.getRaw(t, "/dashboards"))
+		if !strings.Contains(boards, "Plain board") || !strings.Contains(boards, "Rich board") {
 			t.Errorf("%s has the dashboards %s", d.name, boards)
 		}
 		if history := string(d.getRaw(t, "/config/log")); strings.Contains(history, movedFilesMessage) {

@@ -80,7 +80,8 @@ func TestTwoLaptopsAreUpgradedAndRolledBack(t *testing.T) {
 	if said := expectFailure(t, "conflict", "rollback", "--data", b.folder); !strings.Contains(said, "1 edit is not synced yet") {
 		t.Errorf("with a change that waits the rollback says %q", said)
 	}
-	if said := mustRun(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "rolled back to Holdfast "+latestVersion) {
+	said := mustRun(t, "rollback", "--data", b.folder, "--lose-changes")
+	if !strings.Contains(said, "rolled back to Holdfast "+latestVersion) {
 		t.Errorf("the rollback says %q", said)
 	}
 	aside, _ := filepath.Glob(filepath.Join(b.folder, "rolled-back-*"))

@@ -166,7 +166,8 @@ func TestTheStoredEditsOfOutdatedLaptopsApplyOnceUpgraded(t *testing.T) {
 
 func importBundle(t *testing.T, a *apptest.App, content string) {
 	t.Helper()
-	file := apptest.Post[operations.BundleFile](t, a, "/bundles/files", operations.BundleFile{Name: "old.bundle", Size: int64(len(content))})
+	file := operations.BundleFile{Name: "old.bundle", Size: int64(len(content))}
+	file = apptest.Post[operations.BundleFile](t, a, "/bundles/files", file)
 	apptest.Call[any](t, a, "PUT", "/bundles/files/"+file.ID+"/chunks/0", map[string][]byte{"data": []byte(content)})
 	job := apptest.Post[operations.BundleJob](t, a, "/bundles/read", operations.ReadBundleRequest{Files: []string{file.ID}})
 	a.WaitForText(t, "/bundles/jobs/"+job.ID, `"state":"done"`)

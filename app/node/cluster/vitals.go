@@ -94,7 +94,9 @@ func (s *Service) Operator(ctx context.Context) (desk.Actor, error) {
 
 // PublishSample sends this node's encoded sample to the connected devices, and through other nodes to theirs.
 func (s *Service) PublishSample(sample string) {
-	s.syncer.Broadcast(session.Ephemeral{Space: record.Organisation, Device: s.device.ID(), Number: s.presence.number.Add(1), Health: sample})
+	s.syncer.Broadcast(session.Ephemeral{
+		Space: record.Organisation, Device: s.device.ID(), Number: s.presence.number.Add(1), Health: sample,
+	})
 }
 
 // SubscribeToSamples sets the function that receives the encoded samples of other nodes. It must not block.
