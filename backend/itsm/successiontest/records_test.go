@@ -190,7 +190,8 @@ func TestAuthorityThatCannotBePlantedNeverPassesOn(t *testing.T) {
 	authority := []string{"restricted_to", "deciders", "merged_into", "converted_from", "split_from"}
 	for _, kind := range itsm.Kinds() {
 		for _, field := range kind.Fields {
-			if field.IsReference() && (kind.Has(trait.Internal) || slices.Contains(authority, field.Name)) && field.Meaning != record.Binding {
+			isAuthority := kind.Has(trait.Internal) || slices.Contains(authority, field.Name)
+			if field.IsReference() && isAuthority && field.Meaning != record.Binding {
 				t.Errorf("%s.%s can pass to another record", kind.Name, field.Name)
 			}
 		}
