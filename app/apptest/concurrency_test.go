@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/core/testtier"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
 )
@@ -17,9 +16,6 @@ import (
 // The areas' own tests send one request at a time, and run without the race detector. Here it watches every area's caches while several
 // people read the same page, somebody edits, and the jobs run.
 func TestEveryPageCanBeReadBySeveralPeopleDuringEditsAndJobs(t *testing.T) {
-	if !testtier.IsExtended() {
-		t.Skip("This test is for the race detector. Select it with -run, or use ./build/test.sh extended.")
-	}
 	p := apptest.New(t, apptest.WithSample())
 	ids, ticket := oneRecordOfEachKind(t, p), p.CreateIncident(t, nil)
 	routes := apptest.Get[struct{ Paths map[string]map[string]any }](t, p, "/openapi.json").Paths

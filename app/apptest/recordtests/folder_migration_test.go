@@ -225,26 +225,6 @@ func TestFormerPathsAndVersionsKeepWorkingAfterTheMove(t *testing.T) {
 	expect("git", 2)
 }
 
-func TestADeletionThatAMergeWithTheMoveHasLostIsRestored(t *testing.T) {
-	ana := apptest.New(t)
-	base := publishVerbatim(t, ana, config.Tree{
-		"chat-rules/a.yaml": taggingRule("a"), "chat-rules/b.yaml": taggingRule("b"), "chat-rules/c.yaml": taggingRule("c"),
-	})
-	migrateFolders(t, ana)
-	publishVerbatim(t, ana, nil, commitVerbatim(t, ana, config.Tree{"chat-rules/a.yaml": ""}, base))
-	if got := migrateFolders(t, ana); !slices.Equal(got, []string{"automation/a.chat-rule.yaml removed"}) {
-		t.Fatalf("after a publication, the migration changes %q", got)
-	}
-	deleting := commitVerbatim(t, ana, config.Tree{"chat-rules/b.yaml": ""}, base)
-	setDraft(t, ana, commitVerbatim(t, ana, nil, configurationOf(ana).InForce().Commit, deleting))
-	ana.Stop(t)
-	ana = ana.OpenFolder(t, ana.Folder)
-	diffs, err := configurationOf(ana).Diff(t.Context(), "", "")
-	if err != nil || len(diffs) != 1 || diffs[0].Path != "automation/b.chat-rule.yaml" || diffs[0].Status != "removed" {
-		t.Errorf("the draft changes %+v: %v", diffs, err)
-	}
-}
-
 func TestNothingThatAnOutdatedNodeCannotReadIsPublished(t *testing.T) {
 	ana := apptest.New(t, apptest.Joinable())
 	publishVerbatim(t, ana, config.Tree{"chat-rules/a.yaml": taggingRule("a")})

@@ -2,9 +2,7 @@ package config
 
 import (
 	"context"
-	"maps"
 	"path"
-	"slices"
 	"strings"
 
 	"github.com/go-git/go-git/v5/plumbing"
@@ -134,58 +132,6 @@ func (r *Repository) MoveFormerFiles(ctx context.Context, commit Hash, info Comm
 		}
 	}
 	return r.writeCommit(s, []Hash{commit}, files, info)
-}
-
-// RestoreDeletions returns a successor of a merge commit without the files that one side deleted while the other only moved them, or the
-// commit itself if it has none. A merge by 0.4 keeps them, because it takes a move for a deletion and a new file.
-func (r *Repository) RestoreDeletions(ctx context.Context, commit Hash, info CommitInfo) (Hash, error) {
-	version, err := r.Version(commit)
-	if err != nil || len(version.Parents) < 2 {
-		return commit, err
-	}
-	var deletions []FileEdit
-	for _, other := range version.Parents[1:] {
-		lost, err := r.lostDeletions(ctx, commit, version.Parents[0], other)
-		if err != nil {
-			return "", err
-		}
-		deletions = append(deletions, lost...)
-	}
-	return r.Commit(ctx, []Hash{commit}, deletions, info)
-}
-
-// lostDeletions returns the deletions of moved files that the merge of two commits should have had.
-func (r *Repository) lostDeletions(ctx context.Context, merge, ours, theirs Hash) (deletions []FileEdit, err error) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	s := r.storage()
-	base, err := mergeBase(s, ours, theirs)
-	if err != nil {
-		return nil, err
-	}
-	before, err := readBlobs(s, base)
-	if err != nil {
-		return nil, err
-	}
-	after, err := readBlobs(s, merge)
-	if err != nil {
-		return nil, err
-	}
-	moved := formerFiles(before)
-	maps.DeleteFunc(moved, func(former, current string) bool { return after[current] != before[former] || !after[former].IsZero() })
-	if len(moved) == 0 {
-		return nil, nil
-	}
-	trees, err := readMergeTrees(ctx, s, base, ours, theirs)
-	if err != nil {
-		return nil, err
-	}
-	for _, file := range slices.Sorted(maps.Values(moved)) {
-		if _, keep, conflict := mergeFile(file, trees[0], trees[1], trees[2]); !keep && conflict == nil {
-			deletions = append(deletions, FileEdit{Path: file, Remove: true})
-		}
-	}
-	return deletions, nil
 }
 
 // ruleKey returns the key by which the log of runs names the rule in a file.

@@ -24,8 +24,6 @@ func commitMessageText(message string) i18n.Text {
 		return i18n.T("configsync.commitMergePublished", "Merge with the latest published version")
 	case movedFilesMessage:
 		return i18n.T("configsync.commitMoveFiles", "Move all rules to automation/ and all dashboards to dashboards/")
-	case restoredDeletionsMessage:
-		return i18n.T("configsync.commitRestoreDeletions", "Apply deletions to the moved rules and dashboards")
 	case "Recover the draft":
 		return i18n.T("configsync.commitRecover", "Recover the draft")
 	case "Change the configuration":

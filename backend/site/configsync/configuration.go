@@ -124,9 +124,6 @@ func (se *Service) load(ctx context.Context) error {
 	if err := se.activateNewestValid(ctx, head); err != nil {
 		return err
 	}
-	if err := se.restoreDraftDeletions(ctx, head); err != nil { // Damage is found again below, and repaired.
-		se.env.Log.Warn("the draft could not be checked for deletions of moved files", "error", err)
-	}
 	err = se.applyPublished(ctx)
 	if fault.Is(err, fault.DiskFull) && se.env.Store.ReadOnly() {
 		se.env.Log.Warn("the newest configuration will be stored when disk space is available", "error", err)
