@@ -47,7 +47,7 @@ workflow       5 compute  the workflow in .github passes actionlint
 readme         5 compute  the README's first command serves the frontend where there is no display
 go            25 alone    the Go tests, with the race detector, real servers and public corpora
 slow          15 alone    the slow Go tests, and the serial ones with real inputs, without the race detector
-scenarios     26 alone    scenarios with real processes: nodes and desktops on loopback and in network namespaces
+scenarios     26 alone    the other scenarios with real processes: nodes and desktops on loopback and in network namespaces
 window         3 alone    the real window shows its first screen
 installed      5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
 journeys      40 alone    a browser drives two desktops and a node
@@ -222,7 +222,9 @@ stage_slow() {
 }
 
 # Scenarios spend most of their time waiting for elections and timeouts, so six run at once. With -v, the log has their durations.
-stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m -run . ./app/apptest/scenario -processes 6 -memory-folder "$(fast_temp_dir)"; }
+stage_scenarios() {
+  CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m -run . ./app/apptest/scenario -processes 6 -skip-main -memory-folder "$(fast_temp_dir)"
+}
 
 # fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
 # loss would spend much of their time in fsync.

@@ -15,6 +15,7 @@ import (
 
 var (
 	processCount = flag.Int("processes", 0, "run each scenario in its own process, the longest first, and this many at a time")
+	skipsMain    = flag.Bool("skip-main", false, "with -processes: leave out the scenarios that a plain go test runs")
 	memoryFolder = flag.String("memory-folder", "", "with -processes: a folder in memory for the scenarios that are not in onRealDisk")
 )
 
@@ -96,6 +97,9 @@ func listScenarios(environment []string) ([]string, error) {
 	list.Env, list.Stderr = environment, os.Stderr
 	out, err := list.Output()
 	names := slices.DeleteFunc(strings.Fields(string(out)), func(name string) bool { return strings.HasPrefix(name, "Benchmark") })
+	if *skipsMain {
+		names = slices.DeleteFunc(names, regexp.MustCompile(mainScenarios).MatchString)
+	}
 	if err == nil && len(names) == 0 {
 		err = fmt.Errorf("no test matches %s", pattern)
 	}
@@ -129,6 +133,7 @@ func runScenario(name string, environment []string) bool {
 		fmt.Printf("%sFAIL %s: %v\n", out, name, err)
 		return false
 	}
-	fmt.Printf("ok   %5.1f s  %s\n", time.Since(began).Seconds(), name)
+	processor := test.ProcessState.UserTime() + test.ProcessState.SystemTime()
+	fmt.Printf("ok   %5.1f s, processor %5.1f s  %s\n", time.Since(began).Seconds(), processor.Seconds(), name)
 	return true
 }

@@ -1,3 +1,5 @@
+//holdfast:serial
+
 package configedit_test
 
 import (
