@@ -1,5 +1,7 @@
 //go:build unix
 
+//holdfast:serial
+
 package module_test
 
 import (
