@@ -99,6 +99,18 @@ func TestPagesKeepTheirOrderWhateverThatOfTheirNotes(t *testing.T) {
 	}
 }
 
+func TestPagesThatAreDueAtOnceKeepTheirOrder(t *testing.T) {
+	due := berlin(t, "10-20 10:00")
+	var notes record.Field
+	for _, page := range []Page{{Person: cem, Number: 2, Due: due}, {Person: ana, Due: due}, {Person: ben, Number: 1, Due: due}} {
+		notes.Items = append(notes.Items, record.Item{Origin: editAt(2, due), Value: page.Note("Paged").Value})
+	}
+	pages := RecordedSince(&record.State{Fields: map[string]record.Field{trait.FieldNotes: notes}}, due)
+	if len(pages) != 3 || pages[0].Person != ana || pages[1].Person != ben || pages[2].Person != cem {
+		t.Errorf("the pages are %+v", pages)
+	}
+}
+
 func TestRecordingPagesLateChangesNeitherIDsNorTimes(t *testing.T) {
 	e, now := newEscalation(berlin(t, "10-20 10:00"), daily(t, 24, ana, ben, cem)), berlin(t, "10-20 10:40")
 	predicted, _ := e.Pages(now)

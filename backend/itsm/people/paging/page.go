@@ -1,6 +1,7 @@
 package paging
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 // Keys of a page's note, in addition to trait.ItemText and trait.ItemPaged. Notes of earlier releases lack them.
 const (
 	itemDue    = "due"
+	itemNumber = "number"
 	itemRota   = "rota"
 	itemCause  = "cause"
 	itemOnCall = "on_call"
@@ -32,7 +34,10 @@ type Page struct {
 
 // Note returns the mutation that records the page on its incident, as an internal note with the given plain text.
 func (p *Page) Note(text string) record.Mutation {
-	named := map[string]record.Value{trait.ItemText: record.Text(markdown.Escape(text)), itemDue: record.Instant(clock.At(p.Due))}
+	named := map[string]record.Value{
+		trait.ItemText: record.Text(markdown.Escape(text)), itemDue: record.Instant(clock.At(p.Due)),
+		itemNumber: record.Integer(int64(p.Number)),
+	}
 	for key, id := range map[string]record.ID{trait.ItemPaged: p.Person, itemRota: p.Rota, itemOnCall: p.Failure.Person} {
 		if id != (record.ID{}) {
 			named[key] = record.Ref(id)
@@ -54,12 +59,13 @@ func RecordedSince(incident *record.State, since time.Time) (pages []Page) {
 		if due := dueOf(item); !due.Before(since) {
 			pages = append(pages, Page{
 				ID: item.ID, Incident: incident.ID, Person: named[trait.ItemPaged].AsRef(), Rota: named[itemRota].AsRef(),
-				Due: due, Recorded: true, Failure: Failure{Cause(named[itemCause].AsText()), named[itemOnCall].AsRef()},
+				Number: int(named[itemNumber].AsInteger()), Due: due, Recorded: true,
+				Failure: Failure{Cause(named[itemCause].AsText()), named[itemOnCall].AsRef()},
 			})
 		}
 	}
-	// A note that was saved late stands after the backdated notes of later pages.
-	slices.SortStableFunc(pages, func(a, b Page) int { return a.Due.Compare(b.Due) })
+	// The notes' own order says nothing: one may have been saved late, and several pages are due at once if somebody is absent.
+	slices.SortStableFunc(pages, func(a, b Page) int { return cmp.Or(a.Due.Compare(b.Due), cmp.Compare(a.Number, b.Number)) })
 	for i := range pages {
 		pages[i].Number = i
 	}
