@@ -182,10 +182,11 @@ func (e *environment) rootCommand() *cobra.Command {
 			}
 			return prepareDataFolder(e, c)
 		},
-		Args: func(_ *cobra.Command, args []string) error {
+		SuggestionsMinimumDistance: 2,
+		Args: func(c *cobra.Command, args []string) error {
 			for i, argument := range args {
 				if screen, _ := parseLaunchArgument(argument); screen == "" || i > 0 {
-					return usageError{i18n.T("command.unknownCommand", "There is no command “{{.name}}”.", "name", argument)}
+					return unknownCommandError(argument, c.SuggestionsFor(argument))
 				}
 			}
 			return nil
@@ -336,4 +337,13 @@ func (e *environment) open(ctx context.Context, o openOptions) (*program.Program
 		e.stderr().println(recoveryCodeOnlyNotice)
 	}
 	return p, err
+}
+
+// unknownCommandError says that there is no command with a name, and lists those that are spelt similarly.
+func unknownCommandError(name string, similar []string) error {
+	text := i18n.T("command.unknownCommand", "There is no command “{{.name}}”.", "name", name)
+	if len(similar) > 0 {
+		text = i18n.Join(" ", text, i18n.T("command.similarCommands", "Similar commands: {{.names}}.", "names", strings.Join(similar, ", ")))
+	}
+	return usageError{text}
 }

@@ -21,3 +21,7 @@ func TestVersionAndHelpAnswerToTheUsualFlags(t *testing.T) {
 		}
 	}
 }
+
+func TestAMisspeltCommandNamesSimilarOnes(t *testing.T) {
+	expectOutput(t, command.ExitUsage, "Similar commands: backup, backups.", "bakup")
+}
