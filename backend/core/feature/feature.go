@@ -46,10 +46,13 @@ func (g Gate) Require(op string, f Feature) error {
 	return fault.New(fault.NewerFormat, op, naming(f.Refusal, awaited))
 }
 
-// OlderNodes names the connected nodes that run an older version than this device, and returns the warning about them.
+// OlderNodes names the nodes that run an older version than this device, and returns the warning about them. It returns none unless one
+// of them is connected, because the versions of the others may be out of date.
 func (g Gate) OlderNodes() (names []string, warning i18n.Text) {
-	g.Nodes = slices.DeleteFunc(slices.Clone(g.Nodes), func(n Node) bool { return !n.IsConnected })
 	names = g.nodesBefore(g.OwnVersion)
+	if !slices.ContainsFunc(g.Nodes, func(n Node) bool { return n.IsConnected && slices.Contains(names, n.Name) }) {
+		return nil, i18n.Text{}
+	}
 	return names, naming(i18n.T(
 		"feature.olderNode",
 		"A sync node runs an older version of Holdfast. Edits that it does not support, and all your edits after them, stay pending until the nodes are upgraded. No data is lost.",

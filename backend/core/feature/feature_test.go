@@ -40,8 +40,11 @@ func TestARefusalNamesOnlyTheNodesThatItsFeatureWaitsFor(t *testing.T) {
 	}
 }
 
-func TestOnlyConnectedNodesAreReportedAsOlder(t *testing.T) {
-	if names, _ := mixed.OlderNodes(); !slices.Equal(names, []string{"Roof"}) {
+func TestAllOlderNodesAreNamedOnceOneIsConnected(t *testing.T) {
+	if names, _ := mixed.OlderNodes(); !slices.Equal(names, []string{"Basement", "Roof"}) {
 		t.Errorf("the older nodes are %v", names)
+	}
+	if names, warning := (Gate{OwnVersion: mixed.OwnVersion, Nodes: mixed.Nodes[1:]}).OlderNodes(); names != nil || !warning.IsZero() {
+		t.Errorf("without a connection, the older nodes are %v", names)
 	}
 }
