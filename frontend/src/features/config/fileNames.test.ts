@@ -7,6 +7,7 @@ const files = [{ path: 'runbooks/restore.md', kind: '', size: 1, changed: false,
 it.each([
   ['runbooks/restore.md', 'Restore a share'],
   ['runbooks/first-steps.md', 'First steps'],
+  ['automation/vpn.chat-rule.yaml', 'Vpn'],
   ['choices.yaml', 'Choice lists'],
   ['mail/wording.yaml', 'Email templates'],
   ['other/notes.md', 'other/notes.md'],

@@ -19,7 +19,7 @@ export function entryName(t: Catalogue, path: string, files: readonly ConfigFile
   const label = files.find((file) => file.path === path)?.label;
   if (label !== undefined) return ownLabelFolders.includes(folderOf(path)) ? label : t.term(label);
   const kind = topic?.perKind === true ? lookUp<{ plural: string }>(t.kinds, keyOf(path)) : undefined;
-  const words = keyOf(path).replaceAll(/[-_]+/g, ' ');
+  const words = keyOf(path.replace('.chat-rule.', '.')).replaceAll(/[-_]+/g, ' ');
   return kind?.plural ?? words.charAt(0).toUpperCase() + words.slice(1);
 }
 
