@@ -27,7 +27,7 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
     await page.getByRole('option', { name: /Add a colleague/ }).click();
     await expect(heading).toHaveText('Add a colleague or a second laptop');
     await expect(page.getByRole('article').getByRole('img')).toHaveJSProperty('naturalWidth', 1280);
-    await page.getByRole('link', { name: 'a stolen laptop' }).click();
+    await page.getByRole('link', { name: 'use the commands' }).click();
     await expect(heading).toHaveText('A laptop is lost or stolen');
   });
 
