@@ -343,7 +343,8 @@ func (e *environment) open(ctx context.Context, o openOptions) (*program.Program
 func unknownCommandError(name string, similar []string) error {
 	text := i18n.T("command.unknownCommand", "There is no command “{{.name}}”.", "name", name)
 	if len(similar) > 0 {
-		text = i18n.Join(" ", text, i18n.T("command.similarCommands", "Similar commands: {{.names}}.", "names", strings.Join(similar, ", ")))
+		names := strings.Join(similar, ", ")
+		text = i18n.Join(" ", text, i18n.T("command.similarCommands", "Similar commands: {{.names}}.", "names", names))
 	}
 	return usageError{text}
 }
