@@ -3,12 +3,11 @@ package memorytest
 
 import (
 	"os"
-	"os/exec"
-	"regexp"
 	"runtime/debug"
 	"slices"
-	"strings"
 	"testing"
+
+	"holdfast/backend/core/testtier"
 )
 
 const variable = "HOLDFAST_TEST_UNDER_CAP"
@@ -27,10 +26,5 @@ func Run(t *testing.T, bytes uint64, check func()) {
 		check()
 		return
 	}
-	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"
-	child := exec.CommandContext(t.Context(), os.Args[0], "-test.run", pattern, "-test.v", "-test.timeout", "5m")
-	child.Env = append(os.Environ(), variable+"="+t.Name(), "GOMAXPROCS=2") // The stacks of threads count too.
-	if output, err := child.CombinedOutput(); err != nil || !strings.Contains(string(output), "--- PASS: "+t.Name()) {
-		t.Errorf("with %d MiB: %v\n%.3000s", bytes>>20, err, output)
-	}
+	testtier.RunInChild(t, variable+"="+t.Name(), "GOMAXPROCS=2") // The stacks of threads count too.
 }

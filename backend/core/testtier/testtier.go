@@ -7,15 +7,40 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 )
 
+// ordinaryVariable is set in the child process of an ordinary test, whose -run does not mean that somebody selected it.
+const ordinaryVariable = "HOLDFAST_TEST_ORDINARY"
+
 // IsExtended reports whether the extended tests run. The flags must have been parsed.
 func IsExtended() bool {
-	return slices.ContainsFunc([]string{"test.run", "test.bench", "test.fuzz"}, func(name string) bool {
+	return os.Getenv(ordinaryVariable) == "" && slices.ContainsFunc([]string{"test.run", "test.bench", "test.fuzz"}, func(name string) bool {
 		return flag.Lookup(name).Value.String() != ""
 	})
+}
+
+// RunInChild runs the test again in a process of its own, in the same tier and with more environment variables, and takes over its result.
+func RunInChild(t testing.TB, variables ...string) {
+	t.Helper()
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"
+	child := exec.CommandContext(t.Context(), os.Args[0], "-test.run", pattern, "-test.v", "-test.timeout", "5m")
+	child.Env = append(os.Environ(), variables...)
+	if !IsExtended() {
+		child.Env = append(child.Env, ordinaryVariable+"=1")
+	}
+	output, err := child.CombinedOutput()
+	reports := func(result string) bool { return strings.Contains(string(output), "--- "+result+": "+t.Name()+" ") }
+	switch {
+	case err == nil && reports("SKIP"):
+		t.Skipf("%s", output)
+	case err != nil || !reports("PASS"):
+		t.Errorf("in a child process: %v\n%.3000s", err, output)
+	}
 }
 
 // Slow marks a test that takes more than a few seconds as extended. It must be the test's first statement, where build/tools/testplan finds
