@@ -19,7 +19,8 @@ const ordinaryVariable = "HOLDFAST_TEST_ORDINARY"
 
 // IsExtended reports whether the extended tests run. The flags must have been parsed.
 func IsExtended() bool {
-	return os.Getenv(ordinaryVariable) == "" && slices.ContainsFunc([]string{"test.run", "test.bench", "test.fuzz"}, func(name string) bool {
+	flags := []string{"test.run", "test.bench", "test.fuzz"}
+	return os.Getenv(ordinaryVariable) == "" && slices.ContainsFunc(flags, func(name string) bool {
 		return flag.Lookup(name).Value.String() != ""
 	})
 }
