@@ -82,9 +82,6 @@ func (t *Table) addToBlock(first *tabular.Row, later tabular.Row) string {
 			rest = append(rest, strings.TrimPrefix(formatDetail(t.Headings[i], withoutMidnight(strings.Join(countLines(cell), " "))), "- "))
 		}
 	}
-	if later.SideNote != "" {
-		first.SideNote = strings.TrimSpace(first.SideNote + "\n" + later.SideNote)
-	}
 	if len(rest) == 0 {
 		return ""
 	}

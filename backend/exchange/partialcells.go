@@ -28,13 +28,6 @@ var (
 		"exchange.partOutrankedKept",
 		"Another column takes precedence for the same field. This value is kept in the additional details or in a note.",
 	)
-	partSideNoteKept = i18n.T(
-		"exchange.partSideNoteKept",
-		"The cells to the right of the last header are kept in the additional details or in a note. Check that the row’s other values are in the right columns.",
-	)
-	partSideNote = i18n.T(
-		"exchange.partSideNote", "The row is imported without the cells to the right of the last header. To keep them, give them a header.",
-	)
 	partPeriodOfPrice = i18n.T("exchange.partPeriodOfPrice", "The price names another period, which is used instead.")
 	partEndedLater    = i18n.T("exchange.partEndedLater", "The work ended later than this, and its end counts as the last update.")
 	partCreatedOnce   = i18n.T(

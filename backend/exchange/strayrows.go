@@ -28,7 +28,7 @@ func (o *occurrences) addIf(applies bool, row tabular.Row) {
 
 // strayRows are the rows that can be read, but may not be one record each.
 type strayRows struct {
-	hidden, joined, rejoined, padded, swallowing, headings, namesakes, requesters, lone, untitled, legend occurrences
+	hidden, swallowing, headings, namesakes, requesters, lone, untitled occurrences
 
 	full     int         // the rows with fullRowCellsMin values or more
 	lastLine int         // of the previous row
@@ -84,11 +84,7 @@ func (t *Table) findLoneValue(row tabular.Row) {
 func (s *surveyor) findStrays(row tabular.Row) {
 	t := s.table
 	t.findLoneValue(row)
-	t.strays.legend.addIf(row.IsLegend, row)
 	t.strays.hidden.addIf(row.Hidden, row)
-	t.strays.joined.addIf(row.Joined, row)
-	t.strays.rejoined.addIf(row.Rejoined, row)
-	t.strays.padded.addIf(row.Padded, row)
 	t.strays.swallowing.addIf(slices.ContainsFunc(row.Cells, t.holdsRow), row)
 	t.strays.headings.addIf(t.beginsOtherTable(row.Cells), row)
 	if t.kind.Name == identity.Person && t.snipe == nil {
@@ -161,27 +157,6 @@ func (s strayRows) describe() (texts []i18n.Text) {
 			"count", o.count, "line", strconv.Itoa(o.line),
 		))
 	}
-	if o := s.joined; o.count > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedLineBreaks",
-			"Rows with line breaks outside quotation marks were put together from several lines ({{.count}}, the first in line {{.line}}).",
-			"count", o.count, "line", strconv.Itoa(o.line),
-		))
-	}
-	if o := s.rejoined; o.count > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedRejoinedCells",
-			"Some rows have commas in a value without quotation marks ({{.count}}, the first in line {{.line}}). Its parts are joined into one value, so check these records.",
-			"count", o.count, "line", strconv.Itoa(o.line),
-		))
-	}
-	if o := s.padded; o.count > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedPaddedRows",
-			"Some rows lack cells at the end ({{.count}}, the first in line {{.line}}). Their values fit their columns, so the missing cells count as empty.",
-			"count", o.count, "line", strconv.Itoa(o.line),
-		))
-	}
 	if o := s.swallowing; o.count > 0 {
 		texts = append(texts, i18n.T(
 			"exchange.assumedQuotes",
@@ -200,13 +175,6 @@ func (s strayRows) describe() (texts []i18n.Text) {
 		texts = append(texts, i18n.T(
 			"exchange.assumedPivot", "Line {{.line}} seems to begin a pivot table, so it and all later lines are skipped.",
 			"line", strconv.Itoa(s.pivot),
-		))
-	}
-	if o := s.legend; o.count > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedLegend",
-			"Rows below the table seem to be a legend, and are skipped ({{.count}}, the first in line {{.line}}). If they are records, remove the empty rows above them.",
-			"count", o.count, "line", strconv.Itoa(o.line),
 		))
 	}
 	if o := s.lone; o.count > 0 && s.full > o.count {

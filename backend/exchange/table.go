@@ -156,7 +156,7 @@ type Table struct {
 	warnings []Warning      // for the current row
 	teams    map[int]string // by column, the cells of the current row that named several teams
 
-	laterDetails []string         // see withLaterValues and addSideNote; of the current row
+	laterDetails []string         // see withLaterValues; of the current row
 	blocks       map[int][]string // by first line, the details that the other rows of a merged block add; see readBlock
 
 	Survey
@@ -565,7 +565,6 @@ func (t *Table) queueRow(row tabular.Row) error {
 	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind, row.Cells = t.kind.Name, t.withLaterValues(row)
 	t.laterDetails = append(t.laterDetails, t.blocks[row.Line]...)
-	t.addSideNote(row.SideNote)
 	var skip i18n.Text
 	if t.markSeen(&item, row.Cells) {
 		skip = duplicateRecord()

@@ -35,9 +35,6 @@ func (t *Table) nextRow() (tabular.Row, error) {
 	t.position++
 	t.unswapDates(row.Cells)
 	t.warnings, t.teams, t.displayed = nil, nil, row.Displayed
-	if row.SideNote != "" {
-		t.warnOfSideNote(row.SideNote)
-	}
 	if len(row.Cells) > 0 && row.Problem.IsZero() {
 		row.Problem = t.describeShift(row.Cells)
 	}

@@ -65,11 +65,6 @@ func TestTheAssumedCurrencyIsNamedWhereverAnAmountHasNone(t *testing.T) {
 	}
 }
 
-func TestNumbersBesideARowThatEndsInNumbersAreASideNote(t *testing.T) {
-	book := workbookOf(t, "Name,Model,Price", "PC1,T14,900", "PC2,T15,800", "PC3,7490,700", "PC4,T16,600,0,600")
-	wantProposals(t, [][3]string{{"assets.xlsx", book, "asset PC4|warns partial #4"}})
-}
-
 func TestValuesAndNeighboursCorrectAMisleadingHeading(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{

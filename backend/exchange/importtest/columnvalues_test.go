@@ -61,20 +61,6 @@ func TestTheColumnShowsWhatAValueMeans(t *testing.T) {
 	})
 }
 
-func TestANoteBesideAWorkbooksTableDoesNotRejectItsRow(t *testing.T) {
-	book := func(row string) string {
-		return workbookOf(t, strings.Split("Name,Phone;Bo Holt,5550101;Al Roy,5550102;"+row, ";")...)
-	}
-	wantProposals(t, [][3]string{
-		{"staff.xlsx", book("Uma Fenn,5550103,,ask HR"), "person Uma Fenn|warns partial #3"},
-		{"staff.xlsx", book("Uma Fenn,5550103,ask HR"), "person Uma Fenn|warns partial #3"},
-		{"staff.xlsx", workbookOf(t, "Name,Email,Phone", "Bo Holt,bo@example.org,5550101", "Al Roy,al@example.org,5550102",
-			"Uma Fenn,uma@example.org,5550103,7,12"), "person Uma Fenn|warns partial #4"},
-		{"staff.xlsx", book("Uma Fenn,5550103,-"), "person Uma Fenn|warns partial #3"},
-		{"staff.xlsx", book("Uma,Fenn,5550103"), "!person Uma|has 3 columns"},
-	})
-}
-
 func TestValuesOutweighAHeadingThatOnlySoundsRight(t *testing.T) {
 	servers := "Media Asset,Subject\n"
 	for n := range 40 {
@@ -119,7 +105,6 @@ func TestNamesKeepTheirDegreesAndLoseTheirLogins(t *testing.T) {
 func TestOddCellsAreReadOrReported(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"tickets.csv", "Subject,Caller\n<a href=http://example.org/7>Jam</a>,Bo Holt", "incident Jam|warns partial Subject"},
-		{"users.csv", "Name,Username,OU\nBo Holt,bholt," + `\"OU=HR,DC=corp,DC=local\"`, "person Bo Holt|!columns, but"},
 	})
 	mapping := mappingOf("asset", "Name", "name", "Cinema", "location", "Room", "location")
 	wantParts(t, newTableFixture(t, nil).describe(t, "Name,Cinema,Room\nProjector,Odeon,1", mapping), "Odeon > Room 1")

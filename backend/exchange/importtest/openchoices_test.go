@@ -106,7 +106,6 @@ func TestProposalsForLessUsualHeadingsAndValues(t *testing.T) {
 			`location Centro|"Av. Pena, Salta"`},
 		{"suppliers.csv", "Supplier,address,town,fk_pays\nNetline,4 Rue Neuve,Paris,1", "4 Rue Neuve, Paris|!Paris, 1"},
 		{"consumables.csv", "name,quantity,sku\nCable,4,Unknown", "!item_number"},
-		{"t.xlsx", workbookOf(t, "Subject,Status", "Jam,New", "Hum,New", "Fan,New", "VPN outage,New,VPN outage"), "incident VPN outage"},
 	})
 	mapping := exchange.TableMapping{Kind: "asset", Answers: exchange.Answers{Values: "suggested"}}
 	got := newTableFixture(t, nil).describe(t, "Name,Class\np1,WLANController\np2,Linux\np3,Laptop", mapping)

@@ -24,14 +24,6 @@ func TestGLPIsIDsAreNoPartOfAName(t *testing.T) {
 	})
 }
 
-func TestRowNumbersWithoutAHeadingShiftNoColumn(t *testing.T) {
-	wantProposals(t, [][3]string{
-		{"t.csv", "\"Subject\",\"Requester\"\n\"1\",\"Jam\",\"Bo Holt\"\n\"2\",\"Hum\",\"Al Roy\"", "incident Jam|caller: Al Roy"},
-		{"t.csv", "ID\tSubject\n1\t501\tJam\n2\t502\tHum", "incident Jam|502"},
-		{"t.csv", "ID,Subject\n1,Jam,x\n2,Hum,y", "!incident x|3 columns"},
-	})
-}
-
 func TestNumbersAndLevelsAreNoNamesOrStatuses(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"assets.csv", "Zq,Zr,Location\nMono,10452,Lyon\nMono,877,Lyon\nColour,23190,Paris", "!asset 10452"},

@@ -8,21 +8,8 @@ import (
 	"holdfast/backend/exchange"
 )
 
-func TestShortRowIsImportedOnlyIfNothingShiftedOrWasCutOff(t *testing.T) {
-	const head = "Name,Asset tag,Manufacturer,Status,Purchase date,Serial number,Notes\nAda,A-1,Acer,In use,2024-02-01,X71,Dented\n"
-	const padded, rejected = "asset Cy|lack cells at the end (1|!columns, but", "!asset Cy|!lack cells|columns, but"
-	wantProposals(t, [][3]string{
-		{"assets.csv", head + "Cy,A-3,Asus,In stock\n", padded},
-		{"assets.csv", head + "Bo,A-2,Acer,In use,,,,,\nCy,A-3,Asus,In use,,", padded},
-		{"assets.csv", head + "Cy,A-3,Asus,In use,,", rejected},
-		{"assets.csv", head + "Bo,A-2,Acer,In use,,,,,\nCy,A-3,Asus,In st", rejected},
-		{"assets.csv", head + "Cy,A-3,In use,2024-03-01,X73\n", rejected},
-	})
-}
-
 func TestRepairsAndOmissionsAreAnnounced(t *testing.T) {
 	wantProposals(t, [][3]string{
-		{"assets.csv", "Name,Asset tag,Notes\nAda,A-1,Dented\nBo,A-2,Old, but works\n", "without quotation marks (1, the first in line 3)"},
 		{"assets.csv", "Name,Asset tag,Colour\nAda,A-1,Red\nBo,A-2,N/A\nCy,A-3,-\n", "count as empty: N/A (Colour)."},
 	})
 }

@@ -50,21 +50,6 @@ func TestAChangeThatEndsOnItsFirstDayEndsAfterItsStart(t *testing.T) {
 	}
 }
 
-func TestRowsWithoutTheirEmptyLastCellsAreComplete(t *testing.T) {
-	s := newTableFixture(t, nil)
-	const head = "Name,Email,Department,Phone\nBo Holt,bo@example.org,Sales,123456\n"
-	for rest, isComplete := range map[string]bool{
-		"Anna Holt,anna@example.org,Sales\nEva Holt,eva@example.org,Legal": true,
-		"Anna Holt,Sales,654321\nEva Holt,Legal,123123":                    false,
-		"Anna Holt,anna@example.org,Sa\nles,654321":                        true,
-		"Anna Holt,anna@example.org,Sa\nles,654321,7":                      false,
-	} {
-		if got := s.describe(t, head+rest, exchange.TableMapping{Kind: "person"}); strings.Contains(got, "person Anna Holt") != isComplete {
-			t.Errorf("%s\nbecame\n%s", rest, got)
-		}
-	}
-}
-
 func TestNoCellMakesUpAPerson(t *testing.T) {
 	s := newTableFixture(t, nil)
 	const head = "Name,Login,Manager,Seat\nBo Holt,bo,Anna Holt,1\nAnna Holt,anna,,2\n"

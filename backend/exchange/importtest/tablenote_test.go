@@ -12,11 +12,10 @@ func TestAnnotationRowsAreSkipped(t *testing.T) {
 	items, _ := newTableFixture(t, nil).read(t, head, exchange.TableMapping{})
 	want := formatItems(items)
 	for name, more := range map[string]string{
-		"a line of dashes":  "-----,-----,-----,-----\n",
-		"the end of a chat": "```\n",
-		"totals":            "Total,,,5\n",
-		"totals in German":  ",Summe:,,\"5,0\"\n",
-		"a note":            "Time zone: Europe/Berlin,,,\n",
+		"a line of dashes": "-----,-----,-----,-----\n",
+		"totals":           "Total,,,5\n",
+		"totals in German": ",Summe:,,\"5,0\"\n",
+		"a note":           "Time zone: Europe/Berlin,,,\n",
 	} {
 		items, _ := newTableFixture(t, nil).read(t, head+more, exchange.TableMapping{})
 		got, note, _ := strings.Cut(formatItems(items), "line 4: ")

@@ -68,10 +68,6 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 		},
 		{"Subject,Priority,Active,Resolved\nJam,Low,false,", `status: "closed"`},
 		{"Subject,Priority,Active,Resolved\nJam,Low,true,\nHum,Low,,", `status: "new"|!status: "closed"`},
-		{
-			"ID\tSubject\tRequester\tStatus\n1\tJam\tbo@example.org,\nal@example.org,\ncy@example.org\tOpen\n2\tHum\t\tOpen",
-			`incident Jam|incident Hum|caller: bo|watchers: al|watchers: cy|(1, the first in line 2)|!partial`,
-		},
 		{"ID,Subject,Requester,Status,Priority\n1,Jam,Bo Holt\n2,Hum,Al Roy\n3,Fan,,Open,", `incident Fan|!put together`},
 		{"Subject,Status,Requester\nJam,Open,\"bo@example.org, al@example.org\"", `caller: bo|watchers: al`},
 		{"Name,Tag,Serial\nPC1,T1,X71\nPC1,T1,X71", `warns repeated_key|!must be unique`},

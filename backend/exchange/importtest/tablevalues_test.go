@@ -384,14 +384,6 @@ func TestOneSwappedColumnSpeaksForTheOthers(t *testing.T) {
 	}
 }
 
-func TestHeadingsAreFoundBelowColumnNumbersAndGroups(t *testing.T) {
-	book := workbookOf(t, "1,2,3,4,5", "Device,,,Charger,", "Name,Model,Serial,Model,Serial", "PC1,T14,,C65,Q81")
-	got := newTableFixture(t, nil).describe(t, book, exchange.TableMapping{})
-	if !strings.Contains(got, `model: "T14"`) || !strings.Contains(got, "Charger Model: C65") || strings.Contains(got, `serial: "Q81"`) {
-		t.Errorf("the workbook gives\n%s", got)
-	}
-}
-
 func TestTheCurrencyOfPlainAmountsIsAnAssumption(t *testing.T) {
 	s := newTableFixture(t, nil)
 	s.around.Currencies.Base = "EUR"

@@ -5,7 +5,9 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"regexp"
 	"strings"
+	"sync"
 	"unicode/utf8"
 
 	"holdfast/backend/core/i18n"
@@ -33,11 +35,31 @@ func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	if err := rewind(from); err != nil {
 		return nil, err
 	}
+	rows := t.newRowReader(from)
+	t.guards, t.allowsShortRows = rows.guards, sync.OnceValues(func() (bool, error) { return t.leavesOffEmptyCells(from) })
+	if err := t.readHeadings(rows); err != nil {
+		return nil, err
+	}
+	if len(t.Headings) == 1 && quotedLine.MatchString(t.Headings[0]) {
+		return nil, invalidFileError(quotedLinesMessage, nil)
+	}
+	return t, nil
+}
+
+// quotedLine matches a cell that holds a whole header row.
+var quotedLine = regexp.MustCompile(`[,;]"|"[,;]|[,;]\S.*[,;]\S`)
+
+var quotedLinesMessage = i18n.T(
+	"tabular.quotedLines",
+	"Each line is read as a single cell, because it is in quotation marks as a whole or has another separator. Import the original export, or split the cells with “Text to Columns” in a spreadsheet program.",
+)
+
+func (t *Table) newRowReader(from io.Reader) *delimitedReader {
 	separator, _ := utf8.DecodeRuneInString(t.Separator)
 	rows := newDelimitedReader(newDecoder(from, t.Encoding), separator)
-	rows.guards.literal, t.guards = t.LiteralApostrophes, rows.guards
+	rows.guards.literal = t.LiteralApostrophes
 	rows.skipDeclaration()
-	return t, t.readHeadings(rows)
+	return rows
 }
 
 // findEncoding validates t.Encoding or, if that is empty, detects it from the whole file and sets it. If the encoding is ambiguous, it sets
@@ -134,7 +156,6 @@ func (d *delimitedReader) next() (Row, error) {
 				return Row{}, io.EOF
 			}
 			finish()
-			row.isUnterminated = true
 			return row, nil
 		}
 		if err != nil {

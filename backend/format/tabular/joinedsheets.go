@@ -103,7 +103,6 @@ func (j *joinedRows) next() (Row, error) {
 			return own, err
 		}
 		row := Row{Line: own.Line, Cells: make([]string, j.width), Hidden: own.Hidden, Displayed: map[int]string{}}
-		row.SideNote, row.IsLegend = own.SideNote, own.IsLegend
 		for i, column := range part.columns {
 			row.Cells[column] = own.Cells[i]
 			if shown, differs := own.Displayed[i]; differs {

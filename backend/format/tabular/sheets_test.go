@@ -32,7 +32,7 @@ func TestAFormattedSheetShowsUnitsAndLocalTimesAndKeepsTextAsText(t *testing.T) 
 	}
 }
 
-func TestCellsBeyondTheHeadingsOfASheetShareOneColumn(t *testing.T) {
+func TestCellsBeyondTheHeadingsOfASheetGetColumnsOfTheirOwn(t *testing.T) {
 	var file bytes.Buffer
 	rows := [][]tabular.Cell{tabular.TextCells("1", "Jam", "a", "b"), tabular.TextCells("2", "Hum", "c")}
 	if err := tabular.WriteSheets(&file, []tabular.Sheet{{Name: "Data", Headings: []string{"ID", "Title"}, Rows: rows}}); err != nil {
@@ -42,7 +42,7 @@ func TestCellsBeyondTheHeadingsOfASheetShareOneColumn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if row, err := table.Next(); err != nil || !slices.Equal(row.Cells, []string{"1", "Jam", "a\n\nb"}) || table.Headings[2] != "#3" {
+	if row, err := table.Next(); err != nil || !slices.Equal(row.Cells, []string{"1", "Jam", "a", "b"}) || table.Headings[2] != "#3" {
 		t.Errorf("%q has the row %+v: %v", table.Headings, row, err)
 	}
 }

@@ -3,109 +3,89 @@ package tabular
 import (
 	"errors"
 	"io"
-	"slices"
-	"strings"
-	"unicode"
+
+	"holdfast/backend/core/i18n"
 )
 
-// shortWidths returns the numbers of cells with which a row is complete although the headings are more, because the file's writer evidently
-// omits empty cells at the end.
-func shortWidths(rows []Row, headings int) []int {
-	if width := commonWidth(rows, headings); width > 0 {
-		return []int{width}
-	}
-	var full, short [][]string
-	var widths []int
-	for _, row := range rows {
-		switch width := len(row.Cells); {
-		case isBlankRow(row.Cells):
-		case width > headings, trimmedWidth(row.Cells) < width, 2*width-1 <= headings:
-			return nil // The writer keeps empty cells, or a line is broken.
-		case width == headings:
-			full = append(full, row.Cells)
-		default:
-			short, widths = append(short, row.Cells), append(widths, width)
-		}
-	}
-	if len(short) < 2 || slices.ContainsFunc(short, func(cells []string) bool { return !isAligned(cells, full) }) {
-		return nil
-	}
-	return widths
+// excelBlockRows is the number of rows for which Excel decides at once how many trailing empty cells it writes.
+const excelBlockRows = 16
+
+// shortRows counts the lines of a text that have fewer cells than the header row. One of them alone cannot be told from a line that has
+// lost a cell, so the whole file decides whether its writer leaves off trailing empty cells.
+type shortRows struct {
+	width            int // of the header row
+	rows             int
+	count, firstLine int
+	pieces           int  // the short rows that may be parts of broken lines
+	keepsEmptyCells  bool // a row of the full width ends with an empty cell
+
+	open           []int // the widths of the latest short rows, as long as they could begin one broken line
+	run, runWidth  int   // the latest rows that are equally short
+	longestRunRows int
 }
 
-// lacksOnlyLastCells reports whether the values of a single short row show that none has shifted, and that it is neither part of a
-// broken line nor cut off.
-func (t *Table) lacksOnlyLastCells(row Row) (bool, error) {
-	width, filled := len(t.Headings), trimmedWidth(row.Cells)
-	if row.Ragged || len(row.Cells) >= width || filled < 2 || 2*len(row.Cells) <= width || len(t.Head) == 0 {
-		return false, nil
+func (s *shortRows) add(row Row) {
+	cells := len(row.Cells)
+	if s.rows++; cells >= s.width {
+		s.keepsEmptyCells = s.keepsEmptyCells || trimmedWidth(row.Cells) < s.width
+		s.open, s.run = nil, 0
+		return
 	}
-	var full [][]string
-	miscounts := false // Another row ends with too many or too few separators.
-	for _, other := range t.Head[1:] {
-		if n := trimmedWidth(other.Cells); n > 0 && len(other.Cells) == width {
-			full = append(full, other.Cells)
-		} else if n > 1 && n < len(other.Cells) && other.Line != row.Line {
-			miscounts = true
-		}
+	if s.count++; s.count == 1 {
+		s.firstLine = row.Line
 	}
-	mayBeCutOff := row.isUnterminated && (filled == len(row.Cells) || !miscounts)
-	if mayBeCutOff || !isAligned(row.Cells, full) || !isAnchored(row.Cells[filled-1], filled-1, full) {
-		return false, nil
+	if cells == 1 {
+		s.pieces++
+		return
 	}
-	following, err := t.lookAhead(0)
-	if errors.Is(err, io.EOF) {
-		return true, nil
+	if cells != s.runWidth {
+		s.run, s.runWidth = 0, cells
 	}
-	return err == nil && (isBlankRow(following.Cells) || len(following.Cells) >= width), err
+	s.run++
+	s.longestRunRows = max(s.longestRunRows, s.run)
+	joined := cells
+	for _, earlier := range s.open {
+		joined += earlier - 1 // A line break divides one cell.
+	}
+	switch {
+	case joined < s.width:
+		s.open = append(s.open, cells)
+	case joined == s.width:
+		s.pieces, s.open = s.pieces+len(s.open)+1, nil
+	default:
+		s.open = []int{cells}
+	}
 }
 
-// isAnchored reports whether the full rows show that a value belongs in its column, and not in one of the next two. A cell that is
-// missing anywhere before it would have moved it.
-func isAnchored(cell string, column int, full [][]string) bool {
-	isSame := func(other string) bool { return other == cell }
-	isAlike := func(other string) bool {
-		return other != "" && sortOf(other) == sortOf(cell) &&
-			strings.ContainsFunc(other, unicode.IsDigit) == strings.ContainsFunc(cell, unicode.IsDigit)
-	}
-	occurs := func(test func(string) bool, from, to int) bool {
-		return slices.ContainsFunc(full, func(cells []string) bool { return slices.ContainsFunc(cells[from:min(to, len(cells))], test) })
-	}
-	return slices.ContainsFunc([]func(string) bool{isSame, isAlike}, func(test func(string) bool) bool {
-		return occurs(test, column, column+1) && !occurs(test, column+1, column+3)
-	})
+// areOrdinary reports whether the writer leaves off empty cells, either in every row or in blocks of rows.
+func (s *shortRows) areOrdinary() bool {
+	whole := s.count - s.pieces
+	return whole > 1 && whole >= s.pieces && !s.keepsEmptyCells || s.rows > 1 && s.longestRunRows >= min(s.rows, excelBlockRows)
 }
 
-// isAligned reports whether each cell of a short row is of the same sort as in some full row, so that none seems to be missing in between.
-func isAligned(cells []string, full [][]string) bool {
-	for i, cell := range cells {
-		if cell != "" && !slices.ContainsFunc(full, func(other []string) bool { return sortOf(other[i]) == sortOf(cell) }) {
-			return false
+// leavesOffEmptyCells reads a text once more to see whether its short rows are ordinary, and adds a remark if so.
+func (t *Table) leavesOffEmptyCells(from io.ReadSeeker) (bool, error) {
+	position, err := from.Seek(0, io.SeekCurrent)
+	if err != nil {
+		return false, err
+	}
+	rows, short := t.newRowReader(&cursor{file: from}), shortRows{width: len(t.Headings)}
+	for err == nil {
+		var row Row
+		if row, err = rows.next(); row.Line > t.HeadingLine && !isBlankRow(row.Cells) {
+			short.add(row)
 		}
 	}
-	return true
-}
-
-// sortOf tells email addresses, words and numbers apart.
-func sortOf(cell string) [2]bool {
-	return [2]bool{strings.Contains(cell, "@"), strings.ContainsFunc(cell, unicode.IsLetter)}
-}
-
-// commonWidth returns the number of cells that all rows have if their writer evidently omits empty cells at the end, and otherwise 0.
-// The two parts of a broken line cannot both be that long.
-func commonWidth(rows []Row, headings int) (width int) {
-	count := 0
-	for _, row := range rows {
-		if isBlankRow(row.Cells) {
-			continue
-		}
-		if count > 0 && len(row.Cells) != width || trimmedWidth(row.Cells) == len(row.Cells) {
-			return 0
-		}
-		width, count = len(row.Cells), count+1
+	if !errors.Is(err, io.EOF) {
+		return false, err
 	}
-	if count < 2 || 2*width-1 <= headings {
-		return 0
+	if short.areOrdinary() {
+		t.Remarks = append(t.Remarks, i18n.T(
+			"tabular.shortRows",
+			"Some lines have fewer cells than the header row ({{.count}}, the first in line {{.line}}). Their last columns count as empty.",
+			"count", short.count, "line", itoa(short.firstLine),
+		))
 	}
-	return width
+	_, err = from.Seek(position, io.SeekStart)
+	return short.areOrdinary(), err
 }

@@ -6,8 +6,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"slices"
-	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -53,23 +51,16 @@ type Choice struct {
 
 // Row is one row of a table.
 type Row struct {
-	Line     int // first line in the file, counted from 1
-	Cells    []string
-	Problem  i18n.Text // why it cannot be read; there are no cells then
-	Ragged   bool      // trailing empty cells may be omitted, as in a workbook
-	Hidden   bool      // a workbook hides it, or filters it out
-	Joined   bool      // it was put together from several lines; see joinLines
-	Rejoined bool      // a value was put together from several cells; see rejoinCells
-	Padded   bool      // the cells that were missing at its end have been added; see lacksOnlyLastCells
-
-	isUnterminated bool // the file ends without a line break after it
+	Line    int // first line in the file, counted from 1
+	Cells   []string
+	Problem i18n.Text // why it cannot be read; there are no cells then
+	Ragged  bool      // trailing empty cells may be omitted, as in a workbook
+	Hidden  bool      // a workbook hides it, or filters it out
 	// Displayed holds, by column, how a workbook shows the numbers that Cells has unformatted. It may name their currency.
 	Displayed map[int]string
 	// IsPublic says, by column, whether requesters may read a comment. It has no entry for one that nothing marks.
 	IsPublic  map[int]bool
-	Inherited []int  // the columns whose value is that of a merged cell which begins in a row above
-	SideNote  string // what stands to the right of the last heading
-	IsLegend  bool   // it explains the table above it, and its cells have been emptied; see markLegend
+	Inherited []int // the columns whose value is that of a merged cell which begins in a row above
 }
 
 // Table is an open file. Next returns its rows in order, starting below the headings.
@@ -92,12 +83,11 @@ type Table struct {
 	spanning []mergedColumn    // the last that has begun in each column
 	cells    *budget.Allowance // for all rows, which padding and merged cells make larger than they are in the file
 	rows     rowReader
-	ahead    []Row        // read by lookAhead, and not used
 	parts    []joinedPart // the sheets or lists, if there are several
 	book     *workbook    // nil unless the file is one
 
-	gathersRest bool // the last column also takes the cells to its right
-	lastLine    int  // of the previous row that was not empty
+	// allowsShortRows reports whether a text leaves off trailing empty cells. It is nil for other formats, and is called only on demand.
+	allowsShortRows func() (bool, error)
 }
 
 // rowReader returns rows one by one, and io.EOF at the end.
@@ -164,40 +154,23 @@ func rewind(from io.Seeker) error {
 // Next returns the next non-empty row, or io.EOF. A row that cannot be read has a Problem and does not affect the others.
 func (t *Table) Next() (Row, error) {
 	for followsGap := false; ; followsGap = true {
-		row, err := t.nextLine()
+		row, err := t.rows.next()
 		if err != nil || !row.Problem.IsZero() {
 			return row, err
 		}
-		if isBlankRow(row.Cells) && !row.IsLegend {
+		if isBlankRow(row.Cells) {
 			continue
 		}
-		if !row.IsLegend && (followsGap || t.Sheet != "" && row.Line > t.lastLine+1) {
-			if row.IsLegend, err = t.markLegend(row); err != nil {
-				return Row{}, err
-			}
-		}
-		if t.lastLine = row.Line; row.IsLegend {
-			return Row{Line: row.Line, Cells: make([]string, len(t.Headings)), IsLegend: true}, nil
-		}
-		row.Cells = unwrapRow(row.Cells, t.Separator, len(t.Headings))
-		if row, err = t.joinLines(row); err != nil {
-			return Row{}, err
-		}
-		if t.Separator == "," && !row.Ragged && len(row.Cells) > len(t.Headings) {
-			row.Cells = rejoinCells(row.Cells, len(t.Headings))
-			row.Rejoined = len(row.Cells) == len(t.Headings)
-		}
-		if row.Padded, err = t.lacksOnlyLastCells(row); err != nil {
-			return Row{}, err
-		}
-		row.Ragged = row.Ragged || row.Padded
 		for i := range row.Cells {
 			row.Cells[i] = cleanCell(row.Cells[i])
 		}
-		if last := len(t.Headings) - 1; t.gathersRest && len(row.Cells) > last {
-			row.Cells = append(row.Cells[:last:last], strings.TrimSpace(strings.Join(row.Cells[last:], "\n\n")))
+		isNote := followsGap && filledCells(row.Cells) == 1
+		if t.allowsShortRows != nil && len(row.Cells) < len(t.Headings) && !isNote {
+			if row.Ragged, err = t.allowsShortRows(); err != nil {
+				return Row{}, err
+			}
 		}
-		row = t.fillMergedColumns(fitToWidth(t.separateSideNote(row), len(t.Headings)))
+		row = t.fillMergedColumns(fitToWidth(row, len(t.Headings), row.Ragged || isNote))
 		if t.cells == nil { // It is a part, whose rows count in the joined table.
 			return row, nil
 		}
@@ -213,19 +186,13 @@ func costOf(row Row) (bytes int) {
 	return bytes
 }
 
-// fitToWidth pads or trims a row to the width of the headings. A row with extra values gets a Problem instead. So does a short row with
-// several values, unless it is Ragged, because missing cells cannot be distinguished from an unquoted line break.
-func fitToWidth(row Row, width int) Row {
-	const textBytesMin = 16 // A shorter word may be equal by chance, in a row that has slipped.
-	isText := func(cell string) bool { return len(cell) >= textBytesMin || strings.Contains(cell, " ") }
-	filled := trimmedWidth(row.Cells)
-	if row.Ragged && filled == width+1 && isText(row.Cells[width]) && slices.Contains(row.Cells[:width], row.Cells[width]) {
-		filled-- // It only repeats a text.
-	}
+// fitToWidth pads or trims a row to the width of the headings. A row with extra values, or one that is short and must not be, gets a
+// Problem instead.
+func fitToWidth(row Row, width int, mayBeShort bool) Row {
 	switch {
 	case len(row.Cells) == width:
 		return row
-	case filled > width, len(row.Cells) < width && filled > 1 && !row.Ragged:
+	case trimmedWidth(row.Cells) > width, len(row.Cells) < width && !mayBeShort:
 		return Row{
 			Line: row.Line,
 			Problem: i18n.T(
