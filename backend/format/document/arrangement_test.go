@@ -2,19 +2,6 @@ package document
 
 import "testing"
 
-func TestAParagraphThatIsIndentedBelowAListBelongsToItsLastItem(t *testing.T) {
-	const source = `<ul><li>Git<li>Zip</ul><p style="margin-left: 60.0px;">File</p><p style="padding-left:2em">Size</p><p>Level</p>`
-	for _, name := range []string{"a.html", "a.md"} {
-		expect(t, read(t, name, source), "- Git\n- Zip\n  File\n  Size\nLevel")
-	}
-	expect(t, read(t, "a.html", `<p style="margin-left:30px">a<ul><li>b</ul><p style="margin-left:30px">c`), "a\n- b\nc")
-}
-
-func TestABadgeStaysWithItsText(t *testing.T) {
-	expect(t, read(t, "a.html", `<p>a</p><div><div>02</div><h2>Setup</h2></div><div><span>⚠️</span><p>Hot</p></div><div><div>No</div><p>b</div>`),
-		"a\n## 02 Setup\n⚠️ Hot\nNo\nb")
-}
-
 func TestALogoNamesTheSite(t *testing.T) {
 	const source = "<title>Group policies — AcmeWiki</title><nav><a class=nav-logo href=/>// AcmeWiki</a></nav><p>Link the policy."
 	if title := read(t, "a.html", source).Pages[0].Title; title != "Group policies" {
@@ -53,17 +40,11 @@ func TestAMarkerOnAScreenshotIsReported(t *testing.T) {
 	}
 }
 
-func TestABlockThatIsNamedAsCodeKeepsItsLines(t *testing.T) {
-	expect(t, read(t, "a.html", "<p>a<div class=code-block data-lang=bash>\n#!/bin/sh\n  ls\n</div>"), "a\n```bash\n#!/bin/sh\n  ls\n```")
-	expect(t, read(t, "a.html", "<p>a<div class=code-block><div>Shell</div><pre>ls</pre></div>"), "a\nShell\n```\nls\n```")
-}
-
 func TestTheNameOfASiteOrSpaceIsNoPartOfAPage(t *testing.T) {
 	c := read(t, "8_99.html", "<title>Client : 8. Other</title><body class=aui-theme-default><div id=main-content><h1>Log</h1><p>a")
 	if expect(t, c, "# Log\na"); c.Pages[0].Title != "8. Other" {
 		t.Error(c.Pages[0].Title)
 	}
-	expect(t, read(t, "a.html", `<meta property=og:site_name content="Acme Help"><h3>Acme Help</h3><h1>Backup</h1><p>a`), "a")
 	const picture = "https://example.org/a.png"
 	expect(t, read(t, "a.md", "![alt text]("+picture+")"), "["+picture+"]("+picture+")", remotePicture(picture))
 }

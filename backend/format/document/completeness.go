@@ -3,6 +3,7 @@ package document
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -25,6 +26,13 @@ const blockEnd = "\u2029"
 type inventory struct {
 	pieces  []string // the visible texts in their order, with blockEnd between blocks
 	omitted []string // what was left out on purpose
+	site    []sitePart
+}
+
+// sitePart is prose that was left out because it seems to belong to the site around an article.
+type sitePart struct {
+	start string
+	size  int
 }
 
 // expect adds the text of a source, apart from that in the unseen elements. With a holder, only the text of such elements counts.
@@ -64,6 +72,56 @@ func (v *inventory) excuseAround(node *html.Node) {
 func (v *inventory) omit(nodes ...*html.Node) {
 	v.excuse(nodes...)
 	remove(nodes...)
+}
+
+// omitAsSite accounts for a node that is no part of the article. That can be a mistake, so reportMissing quotes its prose.
+func (d *draft) omitAsSite(node *html.Node) {
+	const passageBytes = 200
+	switch size := prose(node); {
+	case node.Type == html.CommentNode || showsNothing(node):
+		return
+	case size > passageBytes && child(node, "table tbody tr td ul ol "+blocks) != nil:
+		for inner := range node.ChildNodes() {
+			d.omitAsSite(inner)
+		}
+		return
+	case size > 0 && !is(node, "a button") && !isHidden(node) && longWord.MatchString(startOf(node)) &&
+		(size > passageBytes/2 || !matches(node, navigation)):
+		d.site = append(d.site, sitePart{startOf(node), size})
+	default:
+		d.warn(navigationRemoved)
+	}
+	d.excuse(node)
+}
+
+// startOf returns a node's first words, with a space between those of neighbouring links.
+func startOf(node *html.Node) string {
+	const runesMax = 80
+	var v inventory
+	v.expect(node, unseenInHTML, "")
+	text := []rune(oneLine(strings.Join(v.pieces, " ")))
+	if len(text) > runesMax {
+		text = append(text[:runesMax], '…')
+	}
+	return string(text)
+}
+
+// reportSite quotes the longest parts that were left out with the site, apart from the heading that has become the title.
+func (d *draft) reportSite() {
+	const quotesMax = 10
+	slices.SortStableFunc(d.site, func(a, b sitePart) int { return b.size - a.size })
+	var quotes []string
+	for _, part := range d.site {
+		if len(quotes) == quotesMax {
+			quotes = append(quotes, "…")
+			break
+		} else if part.start != d.Title && !slices.Contains(quotes, part.start) {
+			quotes = append(quotes, part.start)
+		}
+	}
+	if quotes != nil {
+		d.warn(siteRemoved(strings.Join(quotes, " | ")))
+	}
 }
 
 var characterReference = regexp.MustCompile(`&(#?\w+;)+`)
@@ -176,6 +234,7 @@ func (d *draft) reportMissing() {
 	for _, start := range d.missingFrom(d.Title + " " + text) {
 		d.warn(passageMissing(start))
 	}
+	d.reportSite()
 	if word := d.joinedIn(text); word != "" {
 		d.warn(linesJoined(word))
 	}

@@ -69,7 +69,7 @@ func TestConfluenceSaysWhatItLeavesOut(t *testing.T) {
 }
 
 func TestRemnantsOfNavigationGo(t *testing.T) {
-	expect(t, read(t, "a.html", `<ul class=page-breadcrumb><li><a href=/>Home</a></ul><p>Restart the router.`),
+	expect(t, read(t, "a.html", `<ul class=breadcrumb><li><a href=/>Home</a></ul><p>Restart the router.`),
 		"Restart the router.", navigationRemoved)
 	expect(t, read(t, "a.docx", docx(paragraph("", "Contents")+"<w:p/><w:sdtContent>"+styled("TOC1", "Scope")+"</w:sdtContent>"+
 		paragraph("", "x"))), "x", contentsRemoved)

@@ -260,7 +260,6 @@ func (d *draft) readAttachmentViews(root *html.Node) {
 		if name := attribute(link, fileName); name != "" && is(link, "a") {
 			d.excuse(link)
 			setText(link, name)
-			setAttribute(link, boxed, "")
 		}
 	}
 }

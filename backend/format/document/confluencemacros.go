@@ -17,6 +17,13 @@ const (
 	fileMacros = "view-file viewpdf viewdoc viewxls viewppt multimedia drawio gliffy"
 )
 
+// Beyond these limits, an include is reported instead of copied.
+const (
+	includeNestingMax = 5
+	includedBytesMax  = 32 << 20 // in one call of Read
+	includeBytesMin   = 1 << 10  // what an include counts for at least, which bounds their number
+)
+
 // macroCall is a macro with the text of its parameters. The main parameter has no name.
 type macroCall struct {
 	node       *html.Node
@@ -229,4 +236,12 @@ func labelGroups(m macroCall, key string) (groups []string) {
 		}
 	}
 	return groups
+}
+
+// panelTitle joins the kind of a box, an ASCII word such as "warning", and its title, which can be empty.
+func panelTitle(kind, title string) string {
+	if strings.EqualFold(kind, title) {
+		return title
+	}
+	return strings.TrimSuffix(strings.ToUpper(kind[:1])+strings.ToLower(kind[1:])+": "+title, ": ")
 }

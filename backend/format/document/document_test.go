@@ -139,7 +139,7 @@ func TestLimitsRefuseEverything(t *testing.T) {
 }
 
 func TestCharacterSets(t *testing.T) {
-	expect(t, read(t, "a.md", "\xff\xfe\xe4\x00\r\x00\n\x00b\x00"), "ä\nb")
+	expect(t, read(t, "a.md", "\xff\xfe\xe4\x00\\\x00\r\x00\n\x00b\x00"), "ä\nb")
 	expect(t, read(t, "a.txt", "\ufeff# ä\r\n  *b*"), "\\# ä\n&#32; \\*b\\*")
 	expect(t, read(t, "a.txt", "Gr\xfc\xdfe"), "Grüße", charsetGuessed)
 	expect(t, read(t, "a.htm", "<meta content='text/html; charset=windows-1251'>\xc4\xe0"), "Да")
@@ -162,16 +162,15 @@ func TestLinksInAWiki(t *testing.T) {
 
 func TestMarkdownDialects(t *testing.T) {
 	for source, want := range map[string]string{
-		"!!! warning \"Hot\"\n    Wait.\n\n    - a\n\nb": "> **Warning: Hot**\n> Wait.\n> - a\nb",
-		":::tip\nWait.\n:::\nb":                          "> **Tip**\n> Wait.\nb",
-		"> [!NOTE]\n> Wait.":                             "> **Note**\n> Wait.",
-		"<title>\nssh <host> <kbd>Enter</kbd><br>a":      "\\<title>\nssh \\<host> `Enter`\na",
-		"```sh\n[[a]] <b>\n!!! note\n```":                "```sh\n[[a]] <b>\n!!! note\n```",
-		"- [x] a\n- [ ] b":                               "- [x] a\n- [ ] b",
-		"a[^n]\n\n[^n]: b":                               "a[1]\n---\n1. b",
-		`\\srv\a_b & C:\Temp`:                            `\\\\srv\a_b & C:\Temp`,
-		"## C# {#c}":                                     `## C\#`,
-		"a|b\n-|-\n`x\\|y`|z<br>w":                       "| a | b |\n| --- | --- |\n| `x\\|y` | z<br>w |",
+		":x: `:x:` root:x:0":                        "❌ `:x:` root:x:0",
+		"> [!NOTE]\n> Wait.":                        "> **Note**\n> Wait.",
+		"<title>\nssh <host> <kbd>Enter</kbd><br>a": "\\<title> ssh \\<host> `Enter`\na",
+		"```sh\n[[a]] <b>\n!!! note\n```":           "```sh\n[[a]] <b>\n!!! note\n```",
+		"- [x] a\n- [ ] b":                          "- [x] a\n- [ ] b",
+		"a[^n]\n\n[^n]: b":                          "a[1]\n---\n1. b",
+		`\\srv\a_b & C:\Temp`:                       `\\\\srv\a_b & C:\Temp`,
+		"## C# {#c}":                                `## C\#`,
+		"a|b\n-|-\n`x\\|y`|z<br>w":                  "| a | b |\n| --- | --- |\n| `x\\|y` | z<br>w |",
 	} {
 		expect(t, read(t, "a.md", source), want)
 	}

@@ -41,9 +41,7 @@ type draft struct {
 	attachments    []*html.Node    // links to files that belong to the page, whether or not its text mentions them
 	obsolete       []string        // the addresses of earlier versions and automatic backups of attachments
 	crops          map[string]crop // by the address in embedded
-	drawings       drawingContext  // what its svg elements take from the page
 	isBelowRoot    bool            // the result of linksToRoot
-	guesses        []string        // the start of each part that was left out because it looks like a site's frame
 	firstRemote    string          // the address of the first picture on a web server, which stands for all in one warning
 	properties     []string        // of the front matter, for the end of the text
 	remotePictures int             // how many pictures on web servers have become links
@@ -174,7 +172,7 @@ func hasPeersIn(body, heading *html.Node) bool {
 // mayBeTitle is false for the words of a heading that only open a section or a notice.
 func mayBeTitle(words string) bool {
 	label, _, _ := strings.Cut(fold(words), ":")
-	return words != "" && !among(label, noteTags) &&
+	return words != "" && !among(label, "note tip info warning caution danger important") &&
 		!sectionName.MatchString(words) && !sectionNumber.MatchString(words) && !strings.HasSuffix(words, ":")
 }
 

@@ -78,13 +78,17 @@ func showableSVG(file File, width, height int) File {
 func (d *draft) copyDrawing(into, drawing *html.Node) {
 	description := describeDrawing(drawing)
 	file := cloneAsXML(drawing)
-	d.drawings.addDefinitions(file, drawing)
-	d.drawings.addStyles(file, drawing)
-	if d.drawings.isExhausted() || slices.ContainsFunc(findAll(file, "image"), func(picture *html.Node) bool {
+	if slices.ContainsFunc(findAll(file, "image"), func(picture *html.Node) bool {
 		return !strings.HasPrefix(attribute(picture, "href"), "data:") // A picture cannot load another.
 	}) {
 		d.warn(embeddedObjects)
 	}
+	if find(file, "style") == nil && slices.ContainsFunc(slices.Collect(file.Descendants()), func(part *html.Node) bool {
+		return hasAttribute(part, "class")
+	}) {
+		d.warn(drawingUnstyled)
+	}
+	setAttribute(file, "style", "background:#fff;"+attribute(file, "style")) // Dark lines stay visible in a dark theme.
 	setSize(file)
 	setAttribute(file, "xmlns", svgNamespace)
 	setAttribute(file, "xmlns:xlink", "http://www.w3.org/1999/xlink")

@@ -34,18 +34,6 @@ func TestADrawingBecomesAPictureThatItsLabelsDescribe(t *testing.T) {
 	expectDrawing(t, c.Pages[0], []string{`width="800" height="300"`, "background:#fff", `<div xmlns="http://www.w3.org/1999/xhtml">`}, "run")
 }
 
-func TestADrawingKeepsWhatItTakesFromItsPage(t *testing.T) {
-	page := read(t, "a.html", `<link rel=stylesheet href=a.css><style>#main > .box .label { fill: var(--ink); margin: 0 } .unused { fill: red }
-		.box { background: var(--paper) } div { background: pink } .label { opacity: 0; fill: url(https://example.org/a) }
-		@media print { .label { fill: gray } }</style><svg width=0 height=0 aria-hidden=true><marker id=arrow><path d=M1 /></marker></svg>
-		<div id=main style="background: none"><div class=box><svg><text class=label>a</text><path marker-end="url(#arrow)"/></svg></div></div>`,
-		"a.css", ":root { --ink: #eee; --paper: #123 } body { color: #ddd; background: #000 }").Pages[0]
-	expectDrawing(t, page, []string{
-		"--ink:#eee;", "color:#ddd;", "\n.label {fill:var(--ink);}", `<marker id="arrow"`,
-		"background:linear-gradient(#123,#123),linear-gradient(#000,#000),#fff",
-	}, "unused", "margin", "opacity", "example.org", "gray", "pink")
-}
-
 func TestAnSVGFileIsShown(t *testing.T) {
 	const file = `<?xml version="1.0"?><!-- a --><svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 9 9" width="512"/>`
 	for source, want := range map[string]string{
@@ -57,16 +45,4 @@ func TestAnSVGFileIsShown(t *testing.T) {
 	}
 	expect(t, read(t, "a.html", "<img src=b alt=Plan>", "b", file), "[![Plan](/f/b.svg)](/f/b.svg)")
 	expectDrawing(t, read(t, "a.html", "<img src=b.svg height=16>", "b.svg", file).Pages[0], []string{`height="16"/>`}, "512")
-}
-
-func TestManyRulesAndDrawingsStayWithinLimits(t *testing.T) {
-	page := read(t, "a.html", "<style>"+strings.Repeat("*,", 5000)+"*{fill:"+strings.Repeat("a", 50_000)+"}</style>"+
-		strings.Repeat("<svg><text>a</text></svg>", 200)).Pages[0]
-	size := 0
-	for _, file := range page.Files {
-		size += len(file.Content)
-	}
-	if size > 10<<20 || len(page.Warnings) != 1 || page.Warnings[0].ID() != embeddedObjects.ID() {
-		t.Errorf("%d bytes, warnings %v", size, page.Warnings)
-	}
 }

@@ -60,16 +60,7 @@ var iconName = regexp.MustCompile(`\b(?:fa|bi|mdi|icon|glyphicon|lucide|feather)
 var warningIcon = regexp.MustCompile(`-(exclamation-triangle|triangle-exclamation)\b`)
 
 // iconSign returns the sign of a warning, and the tick or cross that an icon font draws in a table, where it is the answer.
-// An icon within a sentence, such as one to click, is named.
 func iconSign(icon *html.Node) string {
-	if isWithinSentence(icon) {
-		for class := range strings.FieldsSeq(attribute(icon, "class")) {
-			font, name, _ := strings.Cut(class, "-")
-			if among(font, "fa bi mdi glyphicon") && name != "" && !among(name, "solid regular light brands fw xs sm lg 2x spin") {
-				return "[" + strings.ReplaceAll(name, "-", " ") + "]"
-			}
-		}
-	}
 	if warningIcon.MatchString(attribute(icon, "class")) && !isWithin(icon, "a button "+headings) {
 		return "⚠ "
 	}
@@ -81,23 +72,6 @@ func iconSign(icon *html.Node) string {
 		return "✓"
 	}
 	return "✗"
-}
-
-// isWithinSentence reports whether words precede and follow an icon on its line, past other icons and the elements that only wrap it.
-func isWithinSentence(icon *html.Node) bool {
-	for is(icon.Parent, "span i b strong em kbd") && isBlank(icon.Parent) {
-		icon = icon.Parent
-	}
-	leadsToWords := func(step func(*html.Node) *html.Node) bool {
-		const stepsMax = 12
-		node := step(icon)
-		for count := 0; count < stepsMax && isPhrase(node) && isBlank(node); count++ {
-			node = step(node)
-		}
-		return (isText(node) || is(node, "b strong em code kbd")) && !isBlank(node)
-	}
-	return leadsToWords(func(node *html.Node) *html.Node { return node.PrevSibling }) &&
-		leadsToWords(func(node *html.Node) *html.Node { return node.NextSibling })
 }
 
 // copyScripted shows the picture that Confluence attaches for a diagram, and reports anything else. The address of what an app

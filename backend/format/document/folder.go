@@ -28,24 +28,20 @@ var (
 
 // folder is a set of files that can link to each other. Paths are compared regardless of case, as on Windows.
 type folder struct {
-	files       []File
-	drafts      []*draft
-	targets     map[string]target      // by folded path; a page also without its extension
-	named       map[string][]target    // by wikiName
-	indexes     map[string][]target    // the pages that stand for folders, by the folder's wikiName
-	folders     map[string]bool        // by folded path
-	used        map[string]bool        // the paths of the files that became a page or belong to one
-	included    map[string]bool        // the paths of the files that a page includes
-	styleSheets map[string]styleSheet  // by path
-	scripts     map[string]scriptNames // by path
-	permalinks  map[string]target      // by siteName
-	origins     map[string][]target    // by originKey
-	positions   map[string]int         // of Confluence pages among their siblings, by path
-	spaceKeys   map[string]string      // of Confluence pages, by path
-	bitmaps     *bitmaps
-	labelOrder  int  // the result of labelsFirst
-	isVault     bool // it has the settings of Obsidian
-	hardWraps   bool // the end of a line is a line break, as in Obsidian
+	files      []File
+	drafts     []*draft
+	targets    map[string]target   // by folded path; a page also without its extension
+	named      map[string][]target // by wikiName
+	indexes    map[string][]target // the pages that stand for folders, by the folder's wikiName
+	folders    map[string]bool     // by folded path
+	used       map[string]bool     // the paths of the files that became a page or belong to one
+	permalinks map[string]target   // by siteName
+	origins    map[string][]target // by originKey
+	positions  map[string]int      // of Confluence pages among their siblings, by path
+	spaceKeys  map[string]string   // of Confluence pages, by path
+	bitmaps    *bitmaps
+	isVault    bool // it has the settings of Obsidian
+	hardWraps  bool // the end of a line is a line break, as in Obsidian
 }
 
 // target is what a link leads to: a page, or else a file. It has no Path if nothing was found.
@@ -82,8 +78,7 @@ func within(prefix, name string) string {
 // newFolder sorts the files, leaves out those of operating systems and editors, and numbers those that have the same path.
 func newFolder(files []File, prefix string) *folder {
 	f := &folder{targets: map[string]target{}, named: map[string][]target{}, folders: map[string]bool{}, used: map[string]bool{}}
-	f.styleSheets, f.permalinks, f.origins = map[string]styleSheet{}, map[string]target{}, map[string][]target{}
-	f.scripts, f.indexes, f.included = map[string]scriptNames{}, map[string][]target{}, map[string]bool{}
+	f.permalinks, f.origins, f.indexes = map[string]target{}, map[string][]target{}, map[string][]target{}
 	f.positions, f.spaceKeys = map[string]int{}, map[string]string{}
 	copies := map[string]int{}
 	for _, file := range files {

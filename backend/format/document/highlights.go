@@ -43,28 +43,6 @@ func (w *word) reportHighlights(body *html.Node) {
 	}
 }
 
-// reportColouredText is reportHighlights for a web page. Within code, bold is lost too.
-func (d *draft) reportColouredText() {
-	var passages []string
-	for _, node := range findAll(d.body, "span font mark b strong") {
-		colour := attribute(node, "color")
-		if found := textColour.FindStringSubmatch(";" + styleOf(node)); found != nil {
-			colour = found[1]
-		}
-		if isRed(colour) || is(node, "span") && hueOf(node).A != 0 || is(node, "mark b strong") && isWithin(node, "pre") {
-			passages = withPassage(passages, textOf(node))
-		}
-		if len(passages) == passagesMax {
-			break
-		}
-	}
-	if passages != nil && mentionsHighlight.MatchString(textOf(d.body)) {
-		d.warn(highlightsRemoved(strings.Join(passages, "; ")))
-	}
-}
-
-var textColour = regexp.MustCompile(`;color:([^;!]*)`)
-
 const passagesMax = 10
 
 // withPassage adds the start of a passage to those that a warning quotes.

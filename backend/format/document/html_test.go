@@ -1,6 +1,7 @@
 package document
 
 import (
+	"fmt"
 	"html"
 	"math/rand/v2"
 	"strings"
@@ -24,7 +25,7 @@ func TestHTML(t *testing.T) {
 	expect(t, read(t, "a.html", "<table><tr><th colspan=2>a<th>b<tr><td rowspan=2>c<td><p>d<p>e<td><table><tr><td>f<td>g</table><tr><td>h<td>i"),
 		"| a |  | b |\n| --- | --- | --- |\n| c | d<br>e | f \\| g |\n| c | h | i |", tableSimplified)
 	expect(t, read(t, "a.html", "<table><tr><td>a<td><pre>b\n c\\|d</pre>"), "a\n```\nb\n c\\|d\n```\n---", tableUnrolled)
-	expect(t, read(t, "a.html", "<div>Menu</div><main><h1>T</h1><nav>Up</nav>a<p hidden>b</p><script>c</script></main>"), "a",
+	expect(t, read(t, "a.html", "<main><h1>T</h1><nav>Up</nav>a<p hidden>b</p><script>c</script></main>"), "a",
 		navigationRemoved, hiddenText)
 	expect(t, read(t, "a.html", "<img src=https://example.org/a.png alt=a> <img src=b.png> <img src=c.svg>", "c.svg", "<svg/>"),
 		"[a](https://example.org/a.png) [b.png] [c.svg](/f/c.svg)",
@@ -70,26 +71,14 @@ func TestEveryCharacterIsShownAsWritten(t *testing.T) {
 
 func TestLayoutLosesNoWordsOrLinks(t *testing.T) {
 	for source, want := range map[string]string{
-		"<h2><a class=header-anchor href=#b>Backup</a></h2>":                "## Backup",
-		"<pre>see <a href=https://example.org>this</a></pre>":               "```\nsee this\n```\n[this](https://example.org)",
-		"<a href=https://example.org title=Chat><i class=icon></i></a>":     "[Chat](https://example.org)",
-		"<style>.c{white-space:pre;font:monospace}</style><p class=c>a\n b": "```\na\n b\n```",
-		"<p style=white-space:pre-line>a\nb":                                "a\nb",
-		"<style>.s{display:flex}</style><p class=s><span>1</span>Open":      "1 Open",
-		"<table><tr><td>a<td><pre>b\nc</pre>":                               "| a | `b`<br>`c` |\n| --- | --- |",
+		"<h2><a class=header-anchor href=#b>Backup</a></h2>":            "## Backup",
+		"<pre>see <a href=https://example.org>this</a></pre>":           "```\nsee this\n```\n[this](https://example.org)",
+		"<a href=https://example.org title=Chat><i class=icon></i></a>": "[Chat](https://example.org)",
+		"<p style=white-space:pre-line>a\nb":                            "a\nb",
+		"<table><tr><td>a<td><pre>b\nc</pre>":                           "| a | `b`<br>`c` |\n| --- | --- |",
 	} {
 		expect(t, read(t, "a.html", source), want)
 	}
-	expect(t, read(t, "a.html", "<h3>Why?</h3><div hidden>b</div>"), "### Why?\nb", interactive)
-	expect(t, read(t, "a.html", `<div style="display:none">Plug it in.</div><script>a.hidden = false</script>`), "Plug it in.", interactive)
-	expect(t, read(t, "a.html", "<p id=menu><a href=b>b</a> <a href=c>c</a><p class=menu>Open the file"),
-		"Open the file", navigationRemoved)
-}
-
-func TestAPictureForTwoScreenSizesIsShownOnce(t *testing.T) {
-	const picture = "![](/f/a.png)"
-	expect(t, read(t, "a.htm", "<p><img src=a.png class=desktop><p>x<p><img src=a.png class=mobile>", "a.png", png), picture+"\nx")
-	expect(t, read(t, "a.htm", "<p><img src=a.png class=img-responsive><p>x<p><img src=a.png>", "a.png", png), picture+"\nx\n"+picture)
 }
 
 func TestStruckTextKeepsItsFormats(t *testing.T) {
@@ -121,25 +110,9 @@ func TestAnEmptyPageSaysSo(t *testing.T) {
 	expect(t, read(t, "a.html", "<h1>VPN</h1>"), "", pageEmpty)
 }
 
-func TestUnresolvedMarkupIsQuoted(t *testing.T) {
-	for _, name := range []string{"a.md", "a.html"} {
-		expect(t, read(t, name, "<p>Open {{ portal }} <code>{{ a }}</code></p>"), "Open {{ portal }} `{{ a }}`",
-			templateKept("{{ portal }}"))
-	}
-	expect(t, read(t, "a.md", "Run\n\n    echo {{ a }}"), "Run\n```\necho {{ a }}\n```")
-	expect(t, read(t, "a.md", "See [Raft][raft] for a[i][j]"), "See [Raft][raft] for a[i][j]", syntaxKept("[Raft][raft]"))
-}
-
 func TestNestedStepsKeepTheirLetters(t *testing.T) {
 	const steps, want = "<ol><li>Copy<ol><li>Check<li>Send</ol></ol>", "1. Copy\n   - a. Check\n   - b. Send"
-	expect(t, read(t, "a.html", "<style>ol ol{list-style-type:lower-alpha}</style>"+steps), want)
 	expect(t, read(t, "1.html", "<p id=main-header><b id=title-text>A</b><div id=main-content>"+steps), want)
-}
-
-func TestShortBoxesDoNotRunTogether(t *testing.T) {
-	expect(t, read(t, "a.html", "<style>.facts span{display:block}</style><p class=facts>Version<span>1.0</span>"), "Version 1.0")
-	expect(t, read(t, "a.html", "<style>li a{display:flex}</style><ul><li><a><span>Setup</span><span>page 2</span></a></ul>"),
-		"- Setup page 2")
 }
 
 func TestAnAddressKeepsTheValueOfItsParameter(t *testing.T) {
@@ -179,16 +152,40 @@ func TestAMergedCellAppliesToAllItsPlaces(t *testing.T) {
 		"| a | Stop it.<br>Wait. |\n| b | ↑ |", tableSimplified)
 }
 
-func TestBoxesInColumnsStayBelowTheirLabels(t *testing.T) {
-	const labels = "<div><h4>If green</h4></div>\n<div><h4>If red</h4></div>"
-	const texts = "<div><p>Do nothing.</p></div><div><p>Call us.</p></div>"
-	for _, source := range []string{
-		`<div class="grid md:grid-cols-2">` + labels + `</div><div class=arrow></div><div class="grid md:grid-cols-2">` + texts + "</div>",
-		`<div style="display:grid;grid-template-columns:1fr 2fr">` + labels + texts + "</div>",
-		`<style>.r{display:flex}</style><div class=r>` + labels + "</div><div class=r>" + texts + "</div>",
-	} {
-		expect(t, read(t, "a.html", source), "| If green | If red |\n| --- | --- |\n| Do nothing. | Call us. |")
+func TestHiddenTextIsLeftOutOrReported(t *testing.T) {
+	const secret = "This paragraph has not been reviewed by anybody yet."
+	for _, name := range []string{"a.html", "a.md"} {
+		for _, hidden := range []string{"<div hidden>%s</div>", `<div style="DISPLAY: none">%s</div>`, "<dialog>%s</dialog>",
+			"<pre><span hidden>%s</span></pre>", "<ul><li hidden>%s</li></ul>"} {
+			expect(t, read(t, name, "<p>a</p>"+fmt.Sprintf(hidden, secret)), "a", hiddenPassage(secret))
+		}
 	}
-	const cards = "<div class=row><div><h4>If green</h4><p>Do nothing.</p></div><div><h4>If red</h4><p>Call us.</p></div></div>"
-	expect(t, read(t, "a.html", cards+cards), strings.TrimSpace(strings.Repeat("#### If green\nDo nothing.\n#### If red\nCall us.\n", 2)))
+	expect(t, read(t, "a.html", "<p role=tabpanel>Windows<p role=tabpanel hidden>Linux"), "Windows\nLinux", interactive)
+}
+
+func TestWhatAScriptOrStyleSheetAddsIsReported(t *testing.T) {
+	for _, source := range []string{"<div id=x></div><script src=a.js></script>", "<script>document.write(1)</script>"} {
+		expect(t, read(t, "a.html", "a"+source), "a", scriptedContent)
+	}
+	expect(t, read(t, "a.html", "a<div id=x></div>"), "a")
+	expect(t, read(t, "a.html", "a<div class=plugin_pagetree><input value=b></div>"), "a", macroRemoved("pagetree"))
+	if got := read(t, "a.html", "<svg><text class=label>a</text></svg>").Pages[0].Warnings; len(got) != 1 || got[0].ID() != drawingUnstyled.ID() {
+		t.Errorf("the warnings are %v", got)
+	}
+}
+
+func TestRolesAndHighlightedCodeKeepTheirStructure(t *testing.T) {
+	for source, want := range map[string]string{
+		"<div role=table><div role=row><span role=cell>a</span><span role=cell>b</span></div></div>": "| a | b |\n| --- | --- |",
+		"<pre><span class=line>a</span><span class=line>b</span><button>Copy</button></pre>":         "```\na\nb\n```",
+		"<p>Press <button>Copy</button>": "Press Copy",
+	} {
+		expect(t, read(t, "a.html", source), want)
+	}
+	expect(t, read(t, "a.html", "<math alttext=1/2><mfrac><mn>1</mn><mn>2</mn></mfrac></math>"), "1/2", formulas)
+}
+
+func TestAnArrowThatWordSavedApartFromItsPictureIsReported(t *testing.T) {
+	expect(t, read(t, "a.htm", "<p><span style='mso-ignore:vglayout;position:absolute'><img src=1.png></span><img src=2.png>",
+		"1.png", png, "2.png", png), "![](/f/1.png)![](/f/2.png)", markersMoved)
 }

@@ -184,3 +184,30 @@ func (d *draft) withoutSiteName(root *html.Node) string {
 	}
 	return d.windowTitle
 }
+
+var logoName = regexp.MustCompile(`(?i)logo|brand`)
+
+// readLogo notes the words of the site's logo and frame, before they are removed with the navigation.
+func (d *draft) readLogo() {
+	for _, selector := range []string{"header", "nav", "footer"} {
+		d.banner += spelling(fold(textOf(find(d.body, selector))))
+	}
+	for _, node := range findAll(d.body, "a div span") {
+		if d.logo == "" && logoName.MatchString(attribute(node, "class")) {
+			d.logo = oneLine(textOf(node))
+		}
+	}
+}
+
+// titleAboveArticle returns the main heading outside the article if the window's title begins with it, or if only the file's name agrees
+// with it, because the window's title was copied from another page. Otherwise it returns "".
+func (d *draft) titleAboveArticle(root *html.Node) string {
+	heading := oneLine(textOf(find(root, "h1")))
+	inWindow, _ := sharedWords(titleOfFile(d.Path), d.windowTitle)
+	inHeading, all := sharedWords(titleOfFile(d.Path), heading)
+	if find(d.body, "h1") == nil && (inWindow == 0 && all > 0 && inHeading == all || strings.HasPrefix(d.windowTitle, heading) &&
+		!strings.HasSuffix(d.windowTitle, " "+oneLine(textOf(find(d.body, headings))))) {
+		return heading
+	}
+	return ""
+}

@@ -15,15 +15,10 @@ func TestTitlesOfWebPages(t *testing.T) {
 		{"glpi.html", "GLPI", "<h1 class=top>Tickets in GLPI</h1><p>A<h1>Use</h1><p>B", "Tickets in GLPI", "A # Use B"},
 		{"vpn.html", "VPN", "<h1>Install VPN</h1><p>A<h1>Use</h1><p>B", "VPN", "# Install VPN A # Use B"},
 		{"putty.html", "Putty | Cloud Tutorial", "<h1>CLOUD TUTORIAL</h1><p>Text", "Putty", "Text"},
-		{"backup.html", "Backup - Info Center", "<header>Our Info Center</header><main><p>Text</main>", "Backup", "Text"},
 		{"a.html", "Backup", "<p>Help</p><h2>Backup:</h2><p>Text", "Backup", "Help Text"},
 		{"a.html", "Site", "<nav><h1>Ann Lee</h1>" + menu + "</nav><h1>Backup</h1><p>Text", "Backup", "Text"},
 		{"a.html", "Backup plan", "<header><h1>Backup plan</h1><p>For servers</header><main><p>Text</main>", "Backup plan",
 			"For servers Text"},
-		{"a.html", "Backup", "<div class=logo>Contoso</div><h1>Backup</h1><a class=back-btn href=/>← Πίσω</a><p>The text", "Backup",
-			"The text"},
-		{"a.html", "Backup", "<main><p>Text</main><footer><h4>About</h4><p>We have made reliable software for very many years." +
-			"<h4>Contact</h4></footer>", "Backup", "Text"},
 	} {
 		got := read(t, page.name, "<title>"+page.window+"</title>"+page.body).Pages[0]
 		if text := strings.Join(strings.Fields(written(got)), " "); got.Title != page.title || text != page.text {

@@ -15,15 +15,10 @@ func TestIconsKeepTheSizeAtWhichTheyAreShown(t *testing.T) {
 	for source, want := range map[string]string{
 		"<img src=a.png width=20>":            "a.png-20x10.png",
 		`<img src=a.png style="height: 1em">`: "a.png-32x16.png",
-		`![](a.png){ width="20" }`:            "a.png-20x10.png",
 		`<img src=a.png width="20%">`:         "a.png",
 		"<img src=a.png width=100>":           "a.png",
 		"<img src=a.png width=-5>":            "a.png",
 	} {
 		expect(t, read(t, "a.md", source, "a.png", large.String()), "![](/f/"+want+")")
 	}
-}
-
-func TestAnIconWithinASentenceIsNamed(t *testing.T) {
-	expect(t, read(t, "a.html", `<p><i class="fa fa-star"></i> Click <i class="fa-solid fa-gear"></i> twice`), "Click [gear] twice")
 }

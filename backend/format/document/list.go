@@ -77,7 +77,7 @@ func (d *draft) copyList(into, list *html.Node, f format) {
 		} else if is(node, "li ul ol") {
 			loose = nil
 		}
-		if !is(node, "li") || isHidden(node) {
+		if !is(node, "li") {
 			d.copy(cmp.Or(loose, item), node, f)
 			continue
 		}
@@ -109,15 +109,6 @@ func (d *draft) nestedNumerals(list *html.Node) string {
 		}
 	}
 	return numerals[depth%len(numerals)]
-}
-
-// markNumerals gives the lists the letters or Roman numerals that a style sheet selects for them.
-func (all appearances) markNumerals(body *html.Node) {
-	for _, list := range findAll(body, "ol") {
-		if numerals := listStyle.FindString(all[list]["list-style"]); numerals != "" && !hasAttribute(list, "type") {
-			setAttribute(list, "type", numerals)
-		}
-	}
 }
 
 // onlyIndents reports whether an item shows no bullet and begins with a list. Editors write one where the author indents a list.
@@ -269,4 +260,11 @@ func addCheckbox(into *html.Node, checked bool) {
 	} else {
 		addText(into, box)
 	}
+}
+
+func checkbox(checked bool) *html.Node {
+	if checked {
+		return element("input", "type", "checkbox", "checked", "")
+	}
+	return element("input", "type", "checkbox")
 }

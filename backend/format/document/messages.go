@@ -54,7 +54,6 @@ var (
 		"The character set had to be guessed. If letters are wrong, save the file as UTF-8 and import it again.")
 	interactive = i18n.T("document.interactive",
 		"The page has tabs, choices or hidden parts. All of them are shown, one after another.")
-	styledNumbers   = i18n.T("document.styledNumbers", "Numbers that the page's style sheet generates were left out.")
 	coloursRemoved  = i18n.T("document.coloursRemoved", "Table cells that show only a colour are empty. Add what the colours mean.")
 	iconsRemoved    = i18n.T("document.iconsRemoved", "Table cells that show only an unnamed icon are empty. Add what the icons mean.")
 	commentsRemoved = i18n.T("document.commentsRemoved", "Comments were left out.")
@@ -147,24 +146,17 @@ func linesJoined(word string) i18n.Text {
 	return i18n.T("document.linesJoined", "Some lines have run together, as in “{{.text}}”. Compare them with the original.", "text", word)
 }
 
-func labelsJoined(text string) i18n.Text {
-	return i18n.T("document.labelsJoined",
-		"Words may have run together, as in “{{.text}}”, because the page’s style sheet is missing. Compare them with the original.", "text", text)
-}
-
 func marginRemoved(text string) i18n.Text {
 	return i18n.T("document.marginRemoved", "The header or footer “{{.text}}” was left out.", "text", text)
 }
 
-func frameRemoved(parts string) i18n.Text {
-	return i18n.T("document.frameRemoved",
-		"These parts seem to belong to the website rather than to the article, and were left out: “{{.parts}}”.", "parts", parts)
+func siteRemoved(parts string) i18n.Text {
+	return i18n.T("document.siteRemoved",
+		"These parts seem to belong to the website, and were left out: “{{.parts}}”. Copy any that you need from the original.", "parts", parts)
 }
 
-func asideKept(start string) i18n.Text {
-	return i18n.T("document.asideKept",
-		"The sidebar or dialog that begins with “{{.text}}” was kept. Delete it if it does not belong to the article.", "text", start)
-}
+var drawingUnstyled = i18n.T("document.drawingUnstyled",
+	"A drawing may have lost its colours, because style sheets are not read. If it is illegible, replace it with a screenshot.")
 
 var pageEmpty = i18n.T("document.pageEmpty",
 	"The page is empty apart from its title. Compare it with the original, and leave it out if you do not need it.")
@@ -208,10 +200,6 @@ func remotePicture(address string) i18n.Text {
 
 func calloutsRemoved(labels string) i18n.Text {
 	return i18n.T("document.calloutsRemoved", "These labels on pictures or drawings were left out: {{.labels}}.", "labels", labels)
-}
-
-func templateKept(tag string) i18n.Text {
-	return i18n.T("document.templateKept", "The template tag “{{.tag}}” could not be evaluated. Check the text there.", "tag", tag)
 }
 
 func targetGuessed(address, name string) i18n.Text {

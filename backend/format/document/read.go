@@ -21,7 +21,7 @@ type reader struct {
 	Collection
 	ctx                    context.Context
 	files, pages, elements int
-	included               int // the bytes that includes have added to pages
+	included               int // the bytes that Confluence's includes have added to pages
 	bitmaps                bitmaps
 	unpacked               uint64
 	archived, converted    *budget.Allowance
@@ -81,7 +81,6 @@ func (r *reader) readFolder(files []File, prefix string, depth int) {
 		}
 	}
 	f.readHierarchy()
-	f.labelOrder = f.labelsFirst()
 	r.removeSitePages(f)
 	f.distinguishTitles()
 	f.completeConfluencePages()
@@ -143,8 +142,6 @@ var (
 	mimeHeader = regexp.MustCompile(`(?im)^MIME-Version:`)
 )
 
-var markdownTitle = regexp.MustCompile(`^\s*#{1,2} \S`)
-
 // readFile adds a file's pages to the folder. Among the extensions of documents the content decides, because a .doc can be of any format.
 func (r *reader) readFile(f *folder, file File) error {
 	d := newDraft(file.Path)
@@ -177,17 +174,13 @@ func (r *reader) readFile(f *folder, file File) error {
 		}
 		err = d.readText(text)
 	case among(kind, markdownExtensions):
-		err = r.readWithIncludes(f, d, d.decode(file.Content, ""))
+		err = d.readMarkdown(f, d.decode(file.Content, ""))
 	default:
 		text := d.decode(file.Content, declaredCharset(file.Content))
 		if !among(kind, ".html .htm .xhtml") && !htmlStart.MatchString(text) {
 			return invalid(damaged)
 		}
-		if markdownTitle.MatchString(text) { // Some site generators have Markdown in such files.
-			err = d.readMarkdown(f, text)
-		} else {
-			err = d.readHTML(f, text)
-		}
+		err = d.readHTML(f, text)
 	}
 	if err != nil {
 		return err
@@ -201,9 +194,6 @@ func (r *reader) addPage(f *folder, d *draft) error {
 		return err
 	}
 	d.simplify()
-	const bytesPerElement = 100
-	r.elements += d.drawings.copiedBytes / bytesPerElement
-	d.drawings = drawingContext{} // It would keep the source in memory.
 	size := 0
 	for node := range d.body.Descendants() {
 		r.elements++

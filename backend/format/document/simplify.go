@@ -3,12 +3,11 @@ package document
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"golang.org/x/net/html"
-
-	"holdfast/backend/core/i18n"
 )
 
 const (
@@ -26,9 +25,12 @@ var (
 	placeholderPicture = regexp.MustCompile(`^data:|(loading|blank|placeholder|spacer|lazy)\.\w+$`)
 	codeLanguage       = regexp.MustCompile(`(?:\blang(?:uage)?-|brush: *|highlight-source-)([\w+#-]+)`)
 	lastEmptyLines     = regexp.MustCompile(`\n\s*$`)
-	// pageAction matches the script of a control that only prints or scrolls the page, or leaves it.
-	pageAction = regexp.MustCompile(`(?i)^(javascript:)? *((window\.)?(print|close|scrollTo|history\.(back|go))|\w*toTop|topFunction)\(`)
 )
+
+// tableRoles gives the elements for the roles with which a page can mark up a table.
+var tableRoles = map[string]string{
+	"table": "table", "grid": "table", "rowgroup": "tbody", "row": "tr", "cell": "td", "gridcell": "td", "columnheader": "th", "rowheader": "th",
+}
 
 // styleOf returns an element's inline style in lower case and without spaces.
 func styleOf(node *html.Node) string {
@@ -36,24 +38,36 @@ func styleOf(node *html.Node) string {
 }
 
 func isHidden(node *html.Node) bool {
-	return (hasAttribute(node, "hidden") || hiddenStyle.MatchString(styleOf(node))) &&
-		!matches(node, "@tabpanel .expand-content .mw-collapsible-content") // A click shows these.
+	return hasAttribute(node, "hidden") || hiddenStyle.MatchString(styleOf(node)) || is(node, "dialog") && !hasAttribute(node, "open")
 }
 
-// hiddenWarning quotes a hidden element that is long enough to be missed.
-func hiddenWarning(node *html.Node) i18n.Text {
-	const bytesMin = 40
-	if len(oneLine(textOf(node))) < bytesMin {
-		return hiddenText
+// removeHidden leaves out what the markup hides, and quotes it if it is long enough to be missed. What a click shows is kept.
+func (d *draft) removeHidden(parent *html.Node) {
+	const quotedBytesMin = 40
+	for _, node := range slices.Collect(parent.ChildNodes()) {
+		switch {
+		case is(node, "svg"):
+		case !isHidden(node) || matches(node, ".expand-content"):
+			d.removeHidden(node)
+		case matches(node, "@tabpanel .mw-collapsible-content"):
+			d.warn(interactive)
+			d.removeHidden(node)
+		case showsNothing(node):
+			remove(node)
+		case len(startOf(node)) < quotedBytesMin:
+			d.warn(hiddenText)
+			d.omit(node)
+		default:
+			d.warn(hiddenPassage(startOf(node)))
+			d.omit(node)
+		}
 	}
-	return hiddenPassage(startOf(node))
 }
 
 // simplify rebuilds the body from the few elements that Markdown has.
 func (d *draft) simplify() {
 	source := d.body
-	joinIndentedParagraphs(source)
-	joinBadges(source)
+	d.removeHidden(source)
 	d.body, d.anchors = element("body"), anchorsOf(source)
 	d.copyChildren(d.body, source, format{})
 }
@@ -81,13 +95,6 @@ func (d *draft) copy(into, node *html.Node, f format) {
 	case is(node, "svg") && isIcon(node):
 		d.excuse(node)
 		f.addText(into, d.iconText(node))
-	case is(node, "button a input") && pageAction.MatchString(attribute(node, "onclick")+attribute(node, "href")):
-		d.excuse(node)
-	case isHidden(node):
-		if !isBlank(node) {
-			d.warn(hiddenWarning(node))
-			d.excuse(node)
-		}
 	case is(node, "del") && hasAttribute(node, "datetime") || matches(node, ".msoDel"):
 		d.warn(trackedChanges)
 		d.excuse(node)
@@ -98,6 +105,11 @@ func (d *draft) copy(into, node *html.Node, f format) {
 	case is(node, "p div") && matches(node, "@heading"):
 		node.Data = "h" + strconv.Itoa(min(max(number(attribute(node, "aria-level"), 2), 1), 6))
 		d.copyElement(into, node, f)
+	case tableRoles[attribute(node, "role")] != "" && is(node, "div span") && (matches(node, "@table @grid") || is(node.Parent, "table tbody tr")):
+		node.Data = tableRoles[attribute(node, "role")]
+		d.copyElement(into, node, f)
+	case matches(node, ".checkbox-on .checkbox-off") && isBlank(node): // It is a task in Notion.
+		addCheckbox(into, matches(node, ".checkbox-on"))
 	case matches(node, titles):
 		f.bold = true
 		d.copyChildren(add(into, "p"), node, f)
@@ -139,7 +151,7 @@ func (d *draft) copyElement(into, node *html.Node, f format) {
 		d.copyMedia(into, node, f)
 	case is(node, "sup sub") && find(node, "a img") == nil:
 		f.addText(into, shifted(node.Data, textOf(node)))
-	case is(node, "button label") || is(node, "span a b strong small") && hasAttribute(node, boxed): // A box sets them apart.
+	case is(node, "button label") || matches(node, ".confluence-embedded-file"): // A box sets them apart.
 		gap := f
 		if f.link == node {
 			gap.link = nil
@@ -174,6 +186,11 @@ func (d *draft) copyElement(into, node *html.Node, f format) {
 }
 
 func (d *draft) copyCode(into, node *html.Node) {
+	for _, line := range findAll(node, ".line .code-line") { // Some highlighters leave it to their style sheet to end a line.
+		if is(line, "span") && is(line.NextSibling, "span") && !strings.HasSuffix(textOf(line), "\n") {
+			addText(line, "\n")
+		}
+	}
 	if text := strings.TrimLeft(lastEmptyLines.ReplaceAllString(printable(textOf(node)), ""), "\n"); strings.TrimSpace(text) != "" {
 		code := add(add(into, "pre"), "code")
 		hints := []string{attribute(child(node, "code"), "class"), attribute(node, "class"),

@@ -6,35 +6,6 @@ import (
 	"testing"
 )
 
-func TestSiteGeneratorTags(t *testing.T) {
-	for source, want := range map[string]string{
-		"{% hint style=\"danger\" %}\na\n{% endhint %}\nb":                                      "> **Danger**\n> a\nb",
-		"1. a\n   {{% alert title=\"Hot\" %}}b{{% /alert %}}\n2. c":                             "1. a\n   > **Hot**\n   > b\n2. c",
-		"<details>\n<summary>**a**</summary>\n```\nb\n```\n</details>\n## c":                    "**a**\n```\nb\n```\n## c",
-		"<pre>\nimport a from 'b'\n</pre>":                                                      "```\nimport a from 'b'\n```",
-		"{% highlight sh %}\n# {{ a }}\n{% endhighlight %}":                                     "```sh\n# {{ a }}\n```",
-		"`{% link a %}` `{{ host }}`\n{: .wide }\n```\n{{< b >}}\n```":                          "`{% link a %}` `{{ host }}`\n```\n{{< b >}}\n```",
-		"import T from 't';\n<Tabs>\n  <TabItem label=\"Mac\">\n      a\n  </TabItem>\n</Tabs>": "> **Mac**\n> a",
-		`[b]({{< ref "b.md" >}}) [c]({% link b.md %}) [d](/b/)`:                                 "[b](/p/b.md) [c](/p/b.md) [d](/p/b.md)",
-	} {
-		expect(t, read(t, "a.md", source, "b.md", "x"), want)
-	}
-	expect(t, read(t, "a.md", "{% include b.md %}"), "{% include b.md %}", templateKept("{% include b.md %}"))
-}
-
-func TestDirectives(t *testing.T) {
-	for source, want := range map[string]string{
-		":::alert{warn}\na\n:::":                       "> **Alert: warn**\n> a",
-		":::tab{title=\"Mac\"}\na\n:::":                "> **Mac**\n> a",
-		`::download[Guide]{src="b.md"}`:                "[Guide](/p/b.md)",
-		`:qr{value="https://example.org" label="App"}`: "[App](https://example.org)",
-		"Use a:hover{color}.":                          "Use a:hover{color}.",
-	} {
-		expect(t, read(t, "a.md", source, "b.md", "x"), want)
-	}
-	expect(t, read(t, "a.md", "::youtube{#kzCw}"), "::youtube{#kzCw}", templateKept("::youtube{#kzCw}"))
-}
-
 func TestACapitalisedNameInTheFrontMatterIsTheTitle(t *testing.T) {
 	for properties, want := range map[string]string{"name: Setup": "Setup", "name: setup": "Mail", "title: VPN\nname: Setup": "VPN"} {
 		if got := read(t, "a.md", "---\n"+properties+"\n---\n# Mail\nText").Pages[0].Title; got != want {
@@ -44,10 +15,7 @@ func TestACapitalisedNameInTheFrontMatterIsTheTitle(t *testing.T) {
 }
 
 func TestPicturesOfASite(t *testing.T) {
-	for _, source := range []string{
-		"![](/img/a.png)", "![](/project/img/a.png)", "![]({{ site.baseurl }}/img/a.png)", "![]({{ 'img/a.png' | relative_url }})",
-		`{{< figure src="/img/a.png" >}}`, "<img src={require('@site/static/img/a.png').default} />",
-	} {
+	for _, source := range []string{"![](/img/a.png)", "![](/project/img/a.png)", "![](@site/static/img/a.png)"} {
 		expect(t, read(t, "docs/a.md", source, "static/img/a.png", png), "![](/f/static/img/a.png)")
 	}
 	for _, address := range []string{"/img/a.png", "/other/a.png"} {
@@ -55,23 +23,6 @@ func TestPicturesOfASite(t *testing.T) {
 			t.Errorf("%s was taken for %s", files[0].Path, address)
 		}
 	}
-}
-
-func TestVariantsAreLabelled(t *testing.T) {
-	for _, source := range []string{
-		"<select><option value=w>Win<option value=m>Mac</select><p class='os w'>a<p class='os m' hidden>b",
-		"<ul role=tablist><li>Win<li>Mac</ul><div><p role=tabpanel>a<p role=tabpanel hidden>b</div>",
-		`<a data-toggle=tab href=#w>Win</a><button onclick="openTab('m')">Mac</button><p id=w>a<p id=m style=display:none>b`,
-	} {
-		expect(t, read(t, "a.html", source), "**Win**\na\n**Mac**\nb", interactive)
-	}
-}
-
-func TestStyleSheets(t *testing.T) {
-	const page = "<link rel=stylesheet href=a_files/s.css><p class=old>a<p class=x><span class=c1>b</span>"
-	const sheet = ".old { display: none } .c1{font-weight:700} @media print { .x{display:none} }"
-	expect(t, read(t, "a.html", page, "a_files/s.css", sheet), "**b**", hiddenText)
-	expect(t, read(t, "a.html", page+"<script></script>", "a_files/s.css", sheet), "a\n**b**", interactive)
 }
 
 func TestTitlesSayWhatAPageIsAbout(t *testing.T) {
@@ -86,26 +37,9 @@ func TestTitlesSayWhatAPageIsAbout(t *testing.T) {
 	}
 }
 
-func TestTheCopyButtonBesideCodeIsRemoved(t *testing.T) {
-	expect(t, read(t, "a.html", "<div><pre>ls</pre><button>Copy</button></div>"), "```\nls\n```")
-	for _, button := range []string{"<button>copy</button>", "<span class=x-copy>Copy</span>"} {
-		expect(t, read(t, "a.html", "<div><div><span>List</span>"+button+"</div><pre>ls</pre></div>"), "List\n```\nls\n```")
-	}
-	expect(t, read(t, "a.html", "<p>Press <button>Copy</button></p><pre>ls</pre>"), "Press Copy\n```\nls\n```")
-}
-
 func TestRemotePicturesShareOneWarning(t *testing.T) {
 	expect(t, read(t, "a.md", "![a](https://example.org/a.png)\n\n![b](https://example.org/b.png)"),
 		"[a](https://example.org/a.png)\n[b](https://example.org/b.png)", remotePicture("https://example.org/a.png"))
-}
-
-func TestControlsOfThePageAndSmallPrintAddNothing(t *testing.T) {
-	for _, name := range []string{"a.html", "a.md"} {
-		expect(t, read(t, name, `<p><button onclick="window.print()">Print</button>Select <button>Save</button>.</p>`+
-			`<p><sub>Prices exclude value added tax</sub></p>`),
-			"Select Save .\nPrices exclude value added tax")
-	}
-	expect(t, read(t, "a.html", `<div><span class=expand-control-text>Linux</span></div><div class=expand-content>a</div>`), "**Linux**\na")
 }
 
 func TestBoldLinesBelowATitleOrLargerHeadingsAreHeadings(t *testing.T) {
@@ -134,24 +68,8 @@ func TestASectionIsNoTitle(t *testing.T) {
 }
 
 func TestWikiLinksKeepTheirLabels(t *testing.T) {
-	expect(t, read(t, "a.md", "[[Stop|b]] [[label|gone]]", "b.md", "# Stop\nx"), "[Stop](/p/b.md) label", missingTarget("gone"))
-	expect(t, read(t, "a.md", "[[b|Stop]] [[gone|label]]", "b.md", "# Stop\nx"), "[Stop](/p/b.md) label", missingTarget("gone"))
+	expect(t, read(t, "a.md", "[[Stop|b]] [[b|Stop]]", "b.md", "# Stop\nx"), "[Stop](/p/b.md) [Stop](/p/b.md)")
 	expect(t, read(t, "a.md", "[[one|two]]"), "one (two)", missingTarget("one"))
-}
-
-func TestLooseMarkdown(t *testing.T) {
-	for source, want := range map[string]string{
-		"x\n##One\n#tag":                        "x\n## One\n#tag",
-		"x\n\n<center>\n## One\n</center>":      "x\n## One",
-		`[a](b c.md "t") [d](/vpn/)`:            "[a](/p/b%20c.md) [d](/p/b%20c.md)",
-		"|a|b|\n|--|\n|[[b c|d]]|`e|f`|":        "| a | b |\n| --- | --- |\n| [d](/p/b%20c.md) | `e\\|f` |",
-		"```sh title=\"a.sh\"\n##b\n```":        "`a.sh`\n```sh\n##b\n```",
-		"/// note | Hot\na\n///\nb":             "> **Note: Hot**\n> a\nb",
-		":x: ==a== ++ctrl+c++ root:x:0 a==b==c": "❌ **a** `ctrl+c` root:x:0 a==b==c",
-		"https://a._example.org_:81":            "[https://a.example.org:81](https://a.example.org:81)",
-	} {
-		expect(t, read(t, "a.md", source, "b c.md", "---\npermalink: /vpn\n---\nx"), want)
-	}
 }
 
 func TestAGuessedPictureIsReported(t *testing.T) {
@@ -178,10 +96,6 @@ func TestAnAddressOfTheSiteFindsThePageOfAFolder(t *testing.T) {
 	}
 }
 
-func TestMarkdownInAnHTMLFileIsConverted(t *testing.T) {
-	expect(t, read(t, "a.html", "# Install notes\n\n## Steps\n\nBoot it."), "## Steps\nBoot it.")
-}
-
 func TestTheOnlyMainHeadingNamesAReadme(t *testing.T) {
 	for _, before := range []string{"[a](https://example.org/a) | [b](https://example.org/b)", "Kept by the service desk."} {
 		expectOutline(t, read(t, "README.md", before+"\n\n# IT handbook\nx"), "README.md: IT handbook <> [] files=0 restricted=false")
@@ -206,11 +120,6 @@ func TestLinksToAnUnrelatedOriginAreReported(t *testing.T) {
 		foreignOrigin("https://example.org/starter/"))
 }
 
-func TestANoBreakSpaceBeforeAFenceIsIndentation(t *testing.T) {
-	expect(t, read(t, "a.md", "a\n\n\u00a0```\nls\n```\n\nb"), "a\n```\nls\n```\nb")
-	expect(t, read(t, "a.md", "a\n\u00a0\nb"), "a\nb")
-}
-
 func TestASphinxSiteBringsOnlyItsPages(t *testing.T) {
 	c := read(t, "docs/install.html", "<p>a", "docs/searchindex.js", "x", "docs/search.html", "<p>b", "docs/genindex.html", "<p>c",
 		"docs/_sources/install.md.txt", "a", "other/search.html", "<p>d")
@@ -219,8 +128,8 @@ func TestASphinxSiteBringsOnlyItsPages(t *testing.T) {
 	}
 }
 
-func TestPartOfASphinxSiteLosesItsSourcesAndMenus(t *testing.T) {
-	c := read(t, "a.html", `<h1>Nagios</h1><p>Restart it.</p><div class=rst-versions>v: 0.1</div>`, "_sources/a.txt", "Nagios")
+func TestPartOfASphinxSiteLosesItsSources(t *testing.T) {
+	c := read(t, "a.html", `<h1>Nagios</h1><p>Restart it.</p>`, "_sources/a.txt", "Nagios")
 	if len(c.Pages) != 1 || written(c.Pages[0]) != "Restart it." {
 		t.Errorf("got %+v", c.Pages)
 	}
@@ -233,39 +142,4 @@ func TestAPageThatIsOnlyAMenuKeepsIt(t *testing.T) {
 	if at < 0 || !strings.Contains(written(c.Pages[at]), "[Mail](") {
 		t.Errorf("got %+v", c.Pages)
 	}
-}
-
-func TestALinkToATabOfAnotherSiteDoesNotKeepAMenu(t *testing.T) {
-	const text = "Install the package on the file server, and start the service."
-	const menu = `<div class="sidenav"><a href="a.html">Mail</a> <a href="https://example.org/?tab=code">Code</a></div>`
-	expect(t, read(t, "a.html", menu+"<p>"+text), text, navigationRemoved)
-}
-
-func TestAMenuTakesItsCaptionAlongAndAHeaderKeepsItsSubtitle(t *testing.T) {
-	const menu = `<div><div><h3>Term one</h3></div><nav><a href="a.html">Mail</a> <a href="b.html">Web</a></nav></div>`
-	expect(t, read(t, "samba.html", "<title>Blog</title><header><h1>About Samba</h1><p>Shares for Windows</p></header><main>"+menu+
-		"<p>Install the package on the file server.</p></main>"), "Shares for Windows\nInstall the package on the file server.",
-		navigationRemoved)
-}
-
-func TestAHeadingBetweenTheMenuAndTheMainContentIsKept(t *testing.T) {
-	const text = "Install the package on the file server."
-	const banner = `<title>Wiki</title><header><h1>Our team</h1></header><nav><a href="a.html">Mail</a> <a href="b.html">Web</a></nav>`
-	c := read(t, "a.html", banner+"<h1>Set up Telnet</h1><nav><h3>On the server</h3></nav><main><p>"+text+"</main>")
-	if page := c.Pages[0]; !strings.Contains(page.Title+page.text, "Set up Telnet") || !strings.Contains(page.text, "### On the server") {
-		t.Errorf("got %q with %q", page.Title, page.text)
-	}
-	expect(t, read(t, "a.html", banner+"<main><p>"+text+"</main>"), text, navigationRemoved)
-}
-
-func TestAScriptWithStepsOfItsOwnIsReported(t *testing.T) {
-	script := `<script>steps = [` + strings.Repeat(`"Press the button at the top right.", `, 4) + `];
-		document.getElementById("step").textContent = steps[1]</script>`
-	expect(t, read(t, "a.html", "<head>"+script+`</head><p id="step">Select Install.</p>`), "Select Install.", scriptedContent)
-}
-
-func TestAnInlineBoxWithACommandIsCode(t *testing.T) {
-	const box = `<div style="display:inline-block;font-family:monospace;background:black">`
-	expect(t, read(t, "a.html", "<p>Run</p>"+box+"sudo nano /etc/hosts</div>"+box+"Beta</div>"),
-		"Run\n```\nsudo nano /etc/hosts\n```\nBeta")
 }

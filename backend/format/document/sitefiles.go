@@ -16,8 +16,6 @@ var (
 		`\.github/(issue_template/.*|(issue|pull_request)_template\.md))$`)
 	// themeFile matches the folders of Hugo, MkDocs and Sphinx for frames. Authors also use these names.
 	themeFile = regexp.MustCompile(`(^|/)((layouts|overrides|partials|_templates)/.*\.html|archetypes/.*\.md)$`)
-	// fragmentFile matches the files that authors write in order to include them.
-	fragmentFile = regexp.MustCompile(`(?i)(^|/)(_[^/]*$|_?(includes?|snippets|partials)/)`)
 )
 
 // isTemplate reports whether a site generator builds pages with a file instead of showing it.
@@ -40,7 +38,6 @@ func (r *reader) removeSitePages(f *folder) {
 		case (among(name, "404.html 404.md") || d.redirect != "") && len(f.drafts) > 1 && len(oneLine(textOf(d.body))) < noticeBytesMax &&
 			find(d.body, "pre") == nil:
 			r.skip(d.Path, invalid(siteTemplate))
-		case f.included[d.Path] && fragmentFile.MatchString(d.Path) && !among(stem(name), indexNames): // Other pages hold its text.
 		default:
 			continue
 		}

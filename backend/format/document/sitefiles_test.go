@@ -6,14 +6,14 @@ import (
 )
 
 func TestTheFilesAroundASitesPagesBecomeNoArticles(t *testing.T) {
-	c := read(t, "a.md", "# A\n\n{% include note.md %} [B](old.html)", "_includes/note.md", "Shared", "b.md", "# B\n\nText",
+	c := read(t, "a.md", "# A\n\n[B](old.html)", "b.md", "# B\n\nText",
 		"_layouts/page.html", "<p>{{ content }}", "layouts/list.html", "<p>{{ .Title }}", "layouts/office.html", "<p>Desks",
 		"404.html", "<p>Not found", ".github/pull_request_template.md", "Why?", "google0123456789abcdef.html", "google-site-verification",
 		"old.html", `<meta http-equiv=Refresh content="0; URL='b.html'"><p>Redirecting`,
 		"SUMMARY.md", "# Summary\n\n* [Page A](a.md)\n  * [Page B](b.md)")
 	expectOutline(t, c, "a.md: A <> [] files=0 restricted=false", "b.md: B <a.md> [] files=0 restricted=false",
 		"layouts/office.html: Office <> [] files=0 restricted=false")
-	if got := written(c.Pages[0]); got != "Shared [B](/p/b.md)" {
+	if got := written(c.Pages[0]); got != "[B](/p/b.md)" {
 		t.Errorf("got %q", got)
 	}
 	var skipped []string

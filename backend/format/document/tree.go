@@ -90,6 +90,20 @@ func previousElement(node *html.Node) *html.Node {
 	return node
 }
 
+func contains(outer, node *html.Node) bool {
+	for node != nil && node != outer {
+		node = node.Parent
+	}
+	return node != nil
+}
+
+func isWithin(node *html.Node, names string) bool {
+	for node != nil && !is(node, names) {
+		node = node.Parent
+	}
+	return node != nil
+}
+
 // matches reports whether an element fits one of the selectors, which are separated by spaces: name, #id, .class or @role.
 func matches(node *html.Node, selectors string) bool {
 	if node.Type != html.ElementNode {

@@ -77,20 +77,11 @@ func TestTheOutputBelowAPromptStaysInItsBlock(t *testing.T) {
 
 func TestCommandsOnLinesOfTheirOwnAreNotJoined(t *testing.T) {
 	expect(t, read(t, "a.html", "<p>Run</p><ul>apt <b>update</b></ul><ul>apt upgrade</ul>"), "Run\napt **update**\napt upgrade")
-	expect(t, read(t, "a.md", "Run\n\t$ cd /srv\n\t$ ls\n\tThen save.\n\nIt is\nwrapped."),
-		"Run\n$ cd /srv\n$ ls\nThen save.\nIt is wrapped.")
 	for _, prompt := range []string{"R1(config-if)# no shutdown", "Switch>enable", "MariaDB [(none)]> show databases;"} {
 		if !isCommand(prompt) {
 			t.Errorf("%q is no command", prompt)
 		}
 	}
-}
-
-func TestColouredCodeThatTheTextRefersToIsQuoted(t *testing.T) {
-	const code = `<pre>remote <span style="color:red">host</span></pre>`
-	expect(t, read(t, "a.html", "<p>Replace the highlighted part.</p>"+code),
-		"Replace the highlighted part.\n```\nremote host\n```", highlightsRemoved("host"))
-	expect(t, read(t, "a.html", "<p>Run it.</p>"+code), "Run it.\n```\nremote host\n```")
 }
 
 func TestShortYAMLKeepsItsNesting(t *testing.T) {

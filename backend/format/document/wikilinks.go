@@ -1,80 +1,63 @@
 package document
 
 import (
+	"bytes"
+	"cmp"
 	"path"
 	"regexp"
 	"strings"
 
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
 	"golang.org/x/net/html"
 )
 
 var (
+	wikiLink       = regexp.MustCompile(`^(!?)\[\[([^\[\]\n]{1,300})\]\]`)
+	pictureOptions = regexp.MustCompile(`(^|\|) *\d+(x\d+)? *$|\|? *(width|height|align) *= *\w+%?|alt=`)
 	// shellTest matches what stands between the brackets of a condition such as [[ -f $file ]], or of an empty pair.
 	shellTest = regexp.MustCompile(`^\s+($|[-!]|.*([$]|\s[=!<>]=?~?\s|\|\||&&))`)
-	// labelFormat matches a formatted part of a label. Underscores count only around several words, because names contain them.
-	labelFormat = regexp.MustCompile("`([^`]+)`" + `|\*+([^*\s][^*]*)\*+|~~([^~]+)~~|\b_+([^_]+ [^_]+)_+\b`)
 )
 
-func isFormatted(label string) bool { return labelFormat.MatchString(label) }
+// wikiLinkParser reads [[page]], [[page|label]] and ![[picture]].
+type wikiLinkParser struct{ page *draft }
 
-// plainLabel removes the signs of up to two formats within each other.
-func plainLabel(label string) string {
-	return labelFormat.ReplaceAllString(labelFormat.ReplaceAllString(label, "$1$2$3$4"), "$1$2$3$4")
-}
+func (wikiLinkParser) Trigger() []byte { return []byte("![") }
 
-// linkMarkup returns the HTML of a wiki link from its escaped parts. It keeps a format that covers the whole label.
-func linkMarkup(address, label string) string {
-	text := plainLabel(label)
-	if isFormatted(label) && labelFormat.FindString(label) == label {
-		name := "i"
-		switch label[:2] {
-		case "**", "__":
-			name = "b"
-		case "~~":
-			name = "s"
-		case "`" + label[1:2]:
-			name = "code"
+func (p wikiLinkParser) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.Node {
+	line, _ := block.PeekLine()
+	found := wikiLink.FindSubmatch(line)
+	if found == nil || bytes.HasPrefix(line[len(found[0]):], []byte("(")) || shellTest.Match(found[2]) {
+		return nil
+	}
+	if len(found[1]) == 0 && block.PrecendingCharacter() == '[' && bytes.HasPrefix(line[len(found[0]):], []byte("]")) {
+		return nil // More than two brackets are an ornament.
+	}
+	block.Advance(len(found[0]))
+	content := html.EscapeString(strings.ReplaceAll(strings.TrimSpace(string(found[2])), `\|`, "|"))
+	name, label, _ := strings.Cut(content, "|")
+	name, label = strings.TrimSpace(name), strings.TrimSpace(label)
+	link := func(address, label string) ast.Node { return markup(`<a href="` + address + `">` + label + `</a>`) }
+	switch {
+	case among(name, "_TOC_ _TOSP_ toc TOC"):
+		p.page.warn(contentsRemoved)
+		return markup("")
+	case webAddress.MatchString(label):
+		return link(label, name)
+	case len(found[1]) > 0 || among(extension(name), ".png .jpg .jpeg .gif .webp .svg"):
+		if !webAddress.MatchString(name) {
+			name = wikiScheme + name
 		}
-		text = "<" + name + ">" + text + "</" + name + ">"
+		return markup(`<img src="` + name + `" alt="` + pictureOptions.ReplaceAllString(label, "") + `">`)
+	case webAddress.MatchString(name):
+		return link(name, cmp.Or(label, name))
 	}
-	return `<a href="` + address + `">` + text + `</a>`
+	return link(wikiScheme+content, cmp.Or(label, name))
 }
 
-// labelsFirst weighs whether the folder's wiki links are [[label|page]] as on GitHub (positive) or [[page|label]] as in Obsidian
-// (negative). It returns zero if nothing shows it.
-func (f *folder) labelsFirst() (weight int) {
-	if f.isVault {
-		return -1
-	}
-	for _, d := range f.drafts {
-		if among(path.Base(d.Path), "Home.md _Sidebar.md _Footer.md") {
-			weight++
-		}
-		for _, link := range findAll(d.body, "a") {
-			name, isWiki := strings.CutPrefix(attribute(link, "href"), wikiScheme)
-			if first, second, hasLabel := strings.Cut(name, "|"); isWiki && hasLabel {
-				weight += f.targetLikeness(d, second) - f.targetLikeness(d, first)
-			}
-		}
-	}
-	return weight
-}
-
-// targetLikeness is 2 for the name of a file, 1 for a title or what names a section, -1 for formatted text, and otherwise 0.
-func (f *folder) targetLikeness(from *draft, name string) int {
-	page, section, _ := strings.Cut(name, "#")
-	switch found := f.byName(from, name); {
-	case isFormatted(name):
-		return -1
-	case found.Path != "" && strings.Contains(wikiName(found.Path), wikiName(page)):
-		return 2
-	case found.Path != "" || section != "" && section[0] != ' ':
-		return 1
-	}
-	return 0
-}
-
-// splitWikiLink decides which half of a wiki link is its target. If that cannot be told, the text shows both.
+// splitWikiLink decides whether a link is [[page|label]] as in Obsidian or [[label|page]] as on GitHub, by the half that names a page.
+// If both or neither do, the kind of wiki decides, or else the text shows both.
 func (f *folder) splitWikiLink(d *draft, link *html.Node) {
 	name, isWiki := strings.CutPrefix(attribute(link, "href"), wikiScheme)
 	page, label, hasLabel := strings.Cut(name, "|")
@@ -82,14 +65,12 @@ func (f *folder) splitWikiLink(d *draft, link *html.Node) {
 		return
 	}
 	page, label = strings.TrimSpace(page), strings.TrimSpace(label)
-	const certain = 3 // With this weight, a label that happens to name a page does not decide.
-	order := f.targetLikeness(d, label) - f.targetLikeness(d, page)
-	if isFormatted(page) == isFormatted(label) && (order == 0 || f.isVault || max(f.labelOrder, -f.labelOrder) >= certain) {
-		order = f.labelOrder
-	}
-	if order > 0 {
+	isOnGitHub := f.at(path.Join(path.Dir(d.Path), "Home.md")).page != nil
+	switch order := f.targetLikeness(d, label) - f.targetLikeness(d, page); {
+	case f.isVault:
+	case order > 0 || order == 0 && isOnGitHub:
 		page, label = label, page
-	} else if order == 0 && wikiName(page) != wikiName(label) {
+	case order == 0 && wikiName(page) != wikiName(label):
 		label = page + " (" + label + ")"
 	}
 	setAttribute(link, "href", wikiScheme+page)
@@ -97,5 +78,17 @@ func (f *folder) splitWikiLink(d *draft, link *html.Node) {
 		link = link.FirstChild
 	}
 	d.excuse(link) // It may have been the target.
-	setText(link, plainLabel(label))
+	setText(link, label)
+}
+
+// targetLikeness is 2 for the name of a file, 1 for a title or what names a section, and otherwise 0.
+func (f *folder) targetLikeness(from *draft, name string) int {
+	page, section, _ := strings.Cut(name, "#")
+	switch found := f.byName(from, name); {
+	case found.Path != "" && strings.Contains(wikiName(found.Path), wikiName(page)):
+		return 2
+	case found.Path != "" || section != "" && section[0] != ' ':
+		return 1
+	}
+	return 0
 }

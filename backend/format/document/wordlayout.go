@@ -202,3 +202,5 @@ func isUnderlinedLine(paragraph *html.Node) bool {
 	}
 	return child(paragraph, "hyperlink") == nil && find(paragraph, "fldChar") == nil && hasHeadingWords(oneLine(text.String()))
 }
+
+func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }

@@ -216,6 +216,8 @@ var libraryRules = []rule{
 	restrictLibraries("bbolt holds the Raft log and nothing else", []string{"go.etcd.io/bbolt/..."}, "./sync/node/..."),
 	restrictLibraries("one package reads workbooks, within limits and without temporary files",
 		[]string{"github.com/xuri/..."}, "./backend/format/tabular/..."),
+	restrictLibraries("Readability can fetch pages and parses without limits, so one package gives it trees that are within the budget",
+		[]string{"codeberg.org/readeck/..."}, "./backend/format/document"),
 	restrictLibraries("routes are described in the API and in the areas' httpapi packages", []string{"github.com/danielgtaylor/huma/..."},
 		"./app/api/...", "./backend/web", "./backend/itsm/*/httpapi", "./backend/exchange/httpapi", "./backend/itsm/loan"),
 	restrictLibraries("one package parses flags and commands; the others take a configuration value",

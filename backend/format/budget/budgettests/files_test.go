@@ -66,13 +66,6 @@ func TestCostlyDocumentsAreRefused(t *testing.T) {
 		"aliases.md":  func() string { return "---\n" + aliases() + "---\nText" },
 		"aliases.htm": func() string { return "---\n" + aliases() + "---\n<p>Text" },
 		"brackets.md": func() string { return "---\na: " + repeat("[", 3000) + repeat("]", 3000) + "\n---\nText" },
-		"includes.zip": func() string {
-			var files []string
-			for n := range 8 {
-				files = append(files, fmt.Sprintf("%d.md", n), repeat("Some *words*.\n\n", 50)+numbered("{%% include %d.md %%}\n\n", 8))
-			}
-			return zipped(files...)
-		},
 		"zeros.zip": func() string { return zipped("a.png", repeat("\x00", 50<<20)) },
 		"tags.docx": func() string { return wordFile(repeat("<p><r><t>a</t></r></p>", 160_000), "") },
 		"link.docx": func() string {
@@ -91,6 +84,19 @@ func TestCostlyDocumentsAreRefused(t *testing.T) {
 			assertRefused(t, err)
 		})
 	}
+}
+
+func TestPagesThatIncludeEachOtherAreNotExpanded(t *testing.T) {
+	memorytest.Run(t, memoryCap, func() {
+		var files []string
+		for n := range 8 {
+			files = append(files, fmt.Sprintf("%d.md", n), repeat("Some *words*.\n\n", 50)+numbered("{%% include %d.md %%}\n\n", 8))
+		}
+		read, err := document.Read(t.Context(), []document.File{{Path: "includes.zip", Content: []byte(zipped(files...))}})
+		if err != nil || len(read.Pages) != 8 || strings.Count(read.Pages[0].Markdown(nil, nil), "words") != 50 {
+			t.Fatalf("got %v and %.300v", err, read)
+		}
+	})
 }
 
 func TestOrdinaryAliasesAndUnclosedFormattingAreRead(t *testing.T) {
