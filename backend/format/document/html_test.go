@@ -169,7 +169,8 @@ func TestWhatAScriptOrStyleSheetAddsIsReported(t *testing.T) {
 	}
 	expect(t, read(t, "a.html", "a<div id=x></div>"), "a")
 	expect(t, read(t, "a.html", "a<div class=plugin_pagetree><input value=b></div>"), "a", macroRemoved("pagetree"))
-	if got := read(t, "a.html", "<svg><text class=label>a</text></svg>").Pages[0].Warnings; len(got) != 1 || got[0].ID() != drawingUnstyled.ID() {
+	got := read(t, "a.html", "<svg><text class=label>a</text></svg>").Pages[0].Warnings
+	if len(got) != 1 || got[0].ID() != drawingUnstyled.ID() {
 		t.Errorf("the warnings are %v", got)
 	}
 }

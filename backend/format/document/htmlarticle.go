@@ -98,14 +98,14 @@ func widened(area, body *html.Node) *html.Node {
 	return area
 }
 
-// isContinued reports whether an area is only a part of a list or table, or has paragraphs or another section of its kind beside it.
+// isContinued reports whether an area is only a part of a text, or has paragraphs, figures or another section of its kind beside it.
 func isContinued(area *html.Node) bool {
 	if matches(area, "main @main") {
 		return false
 	}
 	for other := range area.Parent.ChildNodes() {
 		isPeer := other.Data == area.Data && attribute(other, "class") == attribute(area, "class") && find(other, headings) != nil
-		if other != area && (isPeer || is(other, "p ol dl blockquote "+headings)) && prose(other) > 0 {
+		if other != area && (isPeer || is(other, "p ol dl blockquote "+headings)) && prose(other) > 0 || is(other, "figure") {
 			return true
 		}
 	}

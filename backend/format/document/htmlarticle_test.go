@@ -32,6 +32,7 @@ func TestAnArticleKeepsWhatReadabilityWouldCleanAway(t *testing.T) {
 func TestAnArticleIncludesItsShorterSections(t *testing.T) {
 	for rest, want := range map[string]string{
 		"<div class=part><h2>Then</h2>Wait</div>": "## Then\nWait", "<p>Wait</p>": "Wait", "<div><pre>ls</pre></div>": "```\nls\n```",
+		"<figure>Plan</figure>": "Plan",
 	} {
 		c := read(t, "a.html", siteHeader+"<div><div class=part>"+longText+"</div>"+rest+"</div>")
 		expect(t, c, longMarkdown+want, navigationRemoved)

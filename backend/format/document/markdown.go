@@ -111,10 +111,10 @@ func readEmoji(body *html.Node) {
 }
 
 // leftoverSyntax matches the signs of a code block, link or table, of a box or tab, of a template's tag, of an include, of a comment in
-// Obsidian, of an undefined footnote or link, of attributes, and of a component.
+// Obsidian, of an undefined footnote or link, of attributes, of a role before code, and of a component.
 var leftoverSyntax = regexp.MustCompile("(?m)^.*(```|\\]\\(|\\| *:?---|\\+[-=]{3}).*|^(:::|!!! |\\?\\?\\?\\+? |=== \"|/// ).*" +
 	`|(\{\{|\{%|\{!|--8<--|\[!\w).*|(^| )%%( .*|.+%%|$)|\[\^\w+\]|\B\[[^\[\]\n]+\]\[[^\[\]\n]*\]` +
-	`|\{:? *([.#]\pL|[\w-]+=)[^}\n]*\}|^<[A-Z][a-z]\w*( [^>\n]*=.*|>?$)`)
+	`|\{:? *([.#]\pL|[\w-]+=)[^}\n]*\}|\{[a-z]+\}$|^<[A-Z][a-z]\w*( [^>\n]*=.*|>?$)`)
 
 // reportSyntax quotes markup that has remained text, because the author's tool may have understood it.
 func (d *draft) reportSyntax(parent *html.Node) {

@@ -85,6 +85,7 @@ func TestTheSyntaxOfOtherToolsStaysAsTextAndIsQuoted(t *testing.T) {
 	}
 	expect(t, read(t, "a.md", "Run `{{ a }}` on a[i][j] if [[ -f b ]]\n\n    echo {% c %}"),
 		"Run `{{ a }}` on a[i][j] if [[ -f b ]]\n```\necho {% c %}\n```")
+	expect(t, read(t, "a.md", "See {ref}`setup`."), "See {ref}`setup`.", syntaxKept("{ref}"))
 	expect(t, read(t, "a.html", "---\n---\n<p>Open {{ portal }}"), "Open {{ portal }}", syntaxKept("{{ portal }}"))
 }
 

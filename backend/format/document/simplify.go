@@ -105,7 +105,8 @@ func (d *draft) copy(into, node *html.Node, f format) {
 	case is(node, "p div") && matches(node, "@heading"):
 		node.Data = "h" + strconv.Itoa(min(max(number(attribute(node, "aria-level"), 2), 1), 6))
 		d.copyElement(into, node, f)
-	case tableRoles[attribute(node, "role")] != "" && is(node, "div span") && (matches(node, "@table @grid") || is(node.Parent, "table tbody tr")):
+	case tableRoles[attribute(node, "role")] != "" && is(node, "div span") &&
+		(matches(node, "@table @grid") || is(node.Parent, "table tbody tr")):
 		node.Data = tableRoles[attribute(node, "role")]
 		d.copyElement(into, node, f)
 	case matches(node, ".checkbox-on .checkbox-off") && isBlank(node): // It is a task in Notion.

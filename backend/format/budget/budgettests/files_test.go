@@ -66,8 +66,8 @@ func TestCostlyDocumentsAreRefused(t *testing.T) {
 		"aliases.md":  func() string { return "---\n" + aliases() + "---\nText" },
 		"aliases.htm": func() string { return "---\n" + aliases() + "---\n<p>Text" },
 		"brackets.md": func() string { return "---\na: " + repeat("[", 3000) + repeat("]", 3000) + "\n---\nText" },
-		"zeros.zip": func() string { return zipped("a.png", repeat("\x00", 50<<20)) },
-		"tags.docx": func() string { return wordFile(repeat("<p><r><t>a</t></r></p>", 160_000), "") },
+		"zeros.zip":   func() string { return zipped("a.png", repeat("\x00", 50<<20)) },
+		"tags.docx":   func() string { return wordFile(repeat("<p><r><t>a</t></r></p>", 160_000), "") },
 		"link.docx": func() string {
 			return wordFile(repeat(`<p><hyperlink id="a"><r><t>a</t></r></hyperlink></p>`, 10_000),
 				`<Relationship Id="a" Type="hyperlink" Target="https://example.org/`+repeat("x", 100_000)+`"/>`)
