@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/wordmarkup"
 )
 
 // field is one of Word's fields, which have an instruction and then a result. Only the result is shown.
@@ -299,4 +301,13 @@ func (w *word) attachObject(into, node *html.Node) {
 		addText(into, " ")
 		add(into, "img", "src", address, "alt", path.Base(address)) // What is no picture becomes a link with a warning.
 	}
+}
+
+// symbols converts text in a symbol font, and reports what it cannot.
+func (w *word) symbols(font, text string) string {
+	text, isComplete := wordmarkup.Symbols(font, text)
+	if !isComplete {
+		w.warn(unknownSymbols)
+	}
+	return text
 }

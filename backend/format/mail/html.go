@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/format/budget"
 	"holdfast/backend/format/markdown"
+	"holdfast/backend/format/wordmarkup"
 )
 
 const (
@@ -64,6 +65,7 @@ func fromHTML(page string, placeholders map[string]string) string {
 	if err != nil {
 		root = flattened(page)
 	}
+	wordmarkup.Normalise(root) // An unknown symbol shows as the replacement character.
 	c := &converter{placeholders: placeholders}
 	c.convertBlock(root, span{addresses: budget.Repeated(len(page))}, true)
 	return strings.TrimSpace(c.out.String())

@@ -1,8 +1,10 @@
-package document
+package wordmarkup
 
 import (
 	"strings"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 )
 
 // The tables in this file derive from dingbat-to-unicode, which has this licence (BSD-2-Clause):
@@ -55,13 +57,20 @@ var symbolFonts = map[string][]rune{
 		"🡇⮨⮩⮪⮫⮬⮭⮮⮯🡠🡢🡡🡣🡤🡥🡧🡦🡰🡲🡱🡳🡴🡵🡷🡶🢀🢂🢁🢃🢄🢅🢇🢆🢐🢒🢑🢓🢔🢖🢕🢗���������������"),
 }
 
-// symbols converts text in a symbol font, which Word stores as bytes or from U+F000 on, to Unicode.
-func (w *word) symbols(font, text string) string {
+// Symbols converts text in a symbol font, which Word stores as Windows-1252 or from U+F000 on, to Unicode. A symbol without an equivalent
+// becomes U+FFFD, and isComplete is then false.
+func Symbols(font, text string) (converted string, isComplete bool) {
 	known := symbolFonts[strings.ToLower(font)]
-	return strings.Map(func(char rune) rune {
-		code, characters := byte(char), known
+	isComplete = true
+	converted = strings.Map(func(char rune) rune {
+		code, isSymbol, characters := byte(char), char>>8 == 0xf0, known
+		if !isSymbol && known != nil && char != '\u00a0' {
+			if isSymbol = char <= 0xff; !isSymbol {
+				code, isSymbol = charmap.Windows1252.EncodeRune(char)
+			}
+		}
 		switch {
-		case char>>8 != 0xf0 && (known == nil || char > 0xff) || code < ' ':
+		case !isSymbol || code < ' ':
 			return char
 		case known != nil:
 		case code == 0xb7 || code == 0xae || code == '-': // The font was changed later, and Word falls back on a symbol font.
@@ -70,9 +79,10 @@ func (w *word) symbols(font, text string) string {
 			characters = symbolFonts["wingdings"]
 		}
 		if characters == nil || characters[code-' '] == utf8.RuneError {
-			w.warn(unknownSymbols)
+			isComplete = false
 			return utf8.RuneError
 		}
 		return characters[code-' ']
 	}, text)
+	return converted, isComplete
 }
