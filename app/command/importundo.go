@@ -41,6 +41,7 @@ func (e *environment) listImports(ctx context.Context, conn *client, _ []string)
 	if err := conn.call(ctx, http.MethodGet, "/imports", nil, &past); err != nil {
 		return err
 	}
+	interrupted := i18n.T("command.importsInterrupted", "interrupted")
 	return e.print(past, func(w printer) {
 		if len(past.Imports) == 0 {
 			w.println(i18n.T("command.importsNone", "This device has no imports that you can undo."))
@@ -56,8 +57,10 @@ func (e *environment) listImports(ctx context.Context, conn *client, _ []string)
 				result = i18n.T("command.importsUndone", "undone")
 			case x.ByAPI:
 				result = i18n.T("command.importsByAPI", "API import")
+			case !x.Ended && x.Created+x.Changed > 0:
+				result = i18n.Join(", ", interrupted, result)
 			case !x.Ended:
-				result = i18n.T("command.importsInterrupted", "interrupted")
+				result = interrupted
 			}
 			fmt.Fprintf(w, "%s  %s  %s  (%s)\n", x.ID, x.At.Format("2006-01-02 15:04 MST"), cmp.Or(x.Name, "-"), w.text(result))
 		}

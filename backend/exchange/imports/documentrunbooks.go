@@ -154,6 +154,11 @@ func (t *runbookTarget) save(ctx context.Context, summary *exchange.Summary, sto
 				}
 				tree[before.path] = t.written[p.id]
 				notes = append(notes, importedRunbook{p.id, p.holder, checksum(before.content), checksum(t.written[p.id])})
+				if p.exists {
+					store.run.Changed++
+				} else {
+					store.run.Created++
+				}
 			}
 			store.run.Runbooks, store.run.DraftBefore = notes, string(draft)
 			return tree, t.journal.checkpoint(store.run)

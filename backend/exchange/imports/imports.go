@@ -180,9 +180,13 @@ func New(c Config) (*Imports, error) {
 		return nil, journalError(err)
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	return &Imports{c, &jobTable{
+	im := &Imports{c, &jobTable{
 		mappings: mappings, journal: past, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{},
-	}}, nil
+	}}
+	if err := im.recoverInterrupted(ctx); err != nil { // A full disk must not keep the site from starting.
+		c.Log.Warn("an interrupted import could not be recovered", "error", err)
+	}
+	return im, nil
 }
 
 // Close cancels running imports, waits for them and deletes the uploaded files. Records already imported remain.

@@ -57,7 +57,7 @@ type PastImport struct {
 	At       time.Time  `json:"at"`
 	Created  int        `json:"created"`
 	Changed  int        `json:"changed"`
-	Ended    bool       `json:"ended" doc:"false after a crash; the counts are then unknown"`
+	Ended    bool       `json:"ended" doc:"false after a crash; the counts are then those of what it had stored"`
 	UndoneAt *time.Time `json:"undoneAt,omitempty"`
 
 	ByAPI        bool                `json:"byApi,omitempty" doc:"the time and the counts are those of its last run, but an undo covers all runs"`
@@ -73,6 +73,10 @@ type run struct {
 	Undo   editSet     `json:"undo,omitempty"`
 	Until  clock.Stamp `json:"until,omitempty"` // the time of the last of Edits
 
+	Pending     []record.ID `json:"pending,omitempty"`   // the records of the batch that is being stored
+	IsRecovered bool        `json:"recovered,omitempty"` // see recoverInterrupted
+	InUse       []record.ID `json:"inUse,omitempty"`     // see undoPlan.leftovers
+
 	Runbooks    []importedRunbook `json:"runbooks,omitempty"`
 	DraftBefore string            `json:"draftBefore,omitempty"` // the configuration's commit before the runbooks were written
 
@@ -82,6 +86,20 @@ type run struct {
 }
 
 func (r run) isEmpty() bool { return len(r.Edits)+len(r.Runbooks) == 0 }
+
+// count adds the records of an edit to the totals, unless they are counted already.
+func (r *run) count(mutations []record.Mutation, counted map[record.ID]bool) {
+	for _, m := range mutations {
+		if counted[m.Record] || m.Record == (record.ID{}) {
+			continue
+		}
+		if counted[m.Record] = true; m.Op == record.OpCreate {
+			r.Created++
+		} else {
+			r.Changed++
+		}
+	}
+}
 
 // created reports whether the import created a record or its placeholder. That is reserved by an edit of its own, which is not in Edits.
 func (r run) created(state *record.State) bool {
@@ -108,7 +126,7 @@ func (j *journal) load() error {
 	}
 	for line := range bytes.Lines(raw) {
 		var r run
-		if json.Unmarshal(line, &r) == nil && !r.isEmpty() {
+		if json.Unmarshal(line, &r) == nil {
 			j.put(r)
 		}
 	}
@@ -124,8 +142,12 @@ func CopyJournalWithoutNames(from, to string) error {
 	return journalError(diskfile.Write(to, 0o600, func(w io.Writer) error { return j.write(w, j.runs...) }))
 }
 
+// put adds or replaces a run, and forgets one that has turned out to store nothing.
 func (j *journal) put(r run) {
-	if at := slices.IndexFunc(j.runs, func(other run) bool { return other.ID == r.ID }); at >= 0 {
+	isSame := func(other run) bool { return other.ID == r.ID }
+	if r.isEmpty() && len(r.Pending) == 0 {
+		j.runs = slices.DeleteFunc(j.runs, isSame)
+	} else if at := slices.IndexFunc(j.runs, isSame); at >= 0 {
 		j.runs[at] = r
 	} else {
 		j.runs = append(j.runs[max(0, len(j.runs)+1-runsMax):], r)

@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -15,6 +16,7 @@ type runStore struct {
 	imports *Imports
 	undone  *exchange.UndoneRecords
 	run     run
+	before  PastImport // the run when this attempt began
 }
 
 // forJob returns the imports as a job uses them, and their store.
@@ -22,10 +24,10 @@ func (im *Imports) forJob(j *job) (*Imports, *runStore) {
 	own := im.config
 	store := &runStore{own.Store, im, exchange.NewUndoneRecords(own.Store, own.Kinds()), run{
 		PastImport: PastImport{ID: j.view.ID, Name: j.request.Name, At: own.Wall()}, Person: own.Actor.Person,
-	}}
+	}, PastImport{}}
 	for _, earlier := range im.journal.all() {
 		if earlier.ID == j.view.ID { // a failed import is being continued
-			store.run = earlier
+			store.run, store.before = earlier, earlier.PastImport
 		}
 	}
 	own.Store = store
@@ -62,11 +64,18 @@ func (s *runStore) Append(ctx context.Context, drafts ...record.Draft) ([]record
 			return nil, err
 		}
 	}
-	ids, err := s.Store.Append(ctx, drafts...)
-	if err != nil {
+	if err := s.announce(drafts); err != nil {
 		return nil, err
 	}
+	ids, err := s.Store.Append(ctx, drafts...)
+	if s.run.Pending = nil; err != nil {
+		return nil, cmp.Or(err, s.imports.journal.checkpoint(s.run))
+	}
 	s.run.Edits = s.run.Edits.with(ids...)
+	counted := map[record.ID]bool{}
+	for _, draft := range drafts {
+		s.run.count(draft.Mutations, counted)
+	}
 	for _, id := range ids[max(len(ids)-1, 0):] {
 		if last, _ := s.Edit(id); last != nil { // Without it, an undo only counts fewer restricted records.
 			s.run.Until = last.Time
@@ -75,12 +84,27 @@ func (s *runStore) Append(ctx context.Context, drafts ...record.Draft) ([]record
 	return ids, s.imports.journal.checkpoint(s.run)
 }
 
+// announce notes the records of a batch before it is stored, so that it is found after a crash. Only the first note waits for the disk,
+// because later edits can be found from the first ones.
+func (s *runStore) announce(drafts []record.Draft) error {
+	s.run.Ended, s.run.Pending = false, nil
+	for _, draft := range drafts {
+		if len(draft.Mutations) > 0 {
+			s.run.Pending = append(s.run.Pending, draft.Mutations[0].Record)
+		}
+	}
+	if s.run.isEmpty() {
+		return s.imports.journal.save(s.run)
+	}
+	return s.imports.journal.checkpoint(s.run)
+}
+
 // finish completes the journal's entry, unless the import stored nothing.
 func (s *runStore) finish(summary *exchange.Summary) error {
 	if s.run.isEmpty() {
 		return nil
 	}
-	s.run.Ended, s.run.Changed = true, s.run.Changed+summary.Change
+	s.run.Ended, s.run.Created, s.run.Changed = true, s.before.Created, s.before.Changed+summary.Change
 	for _, count := range summary.Create {
 		s.run.Created += count
 	}

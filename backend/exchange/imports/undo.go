@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -108,7 +109,7 @@ func (im *Imports) Undo(ctx context.Context, r *site.ReadContext, id string, dry
 			return ImportUndo{}, err
 		}
 	}
-	if err := plan.build(ctx); err != nil {
+	if err := plan.build(ctx, runs); err != nil {
 		return ImportUndo{}, err
 	}
 	runbooks, kept, err := plan.undoRunbooks(ctx, dryRun)
@@ -158,6 +159,7 @@ func (p *undoPlan) apply(ctx context.Context, r *site.ReadContext) error {
 			return err
 		}
 	}
+	p.run.InUse = p.leftovers()
 	return p.saveStatus(ctx, r, p.config.Wall())
 }
 
@@ -180,7 +182,7 @@ func (p *undoPlan) refresh(ctx context.Context, step *undoStep) error {
 	if err != nil || len(step.draft.Mutations) == 0 || state != nil && state.Changed.Edit == step.version {
 		return err
 	}
-	err = p.planStep(ctx, step)
+	err = cmp.Or(step.leftBy, p).planStep(ctx, step)
 	p.keepNeededBy(step)
 	return err
 }

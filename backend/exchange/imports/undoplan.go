@@ -49,6 +49,7 @@ type undoStep struct {
 	draft       record.Draft  // has no mutations if there is nothing to do
 	kept        []ImportUndoKept
 	needs       []*undoStep // the created records that must stay if this one does
+	leftBy      *undoPlan   // that of the earlier undo, if the record is one of its leftovers
 }
 
 func (s *undoStep) archives() bool {
@@ -60,10 +61,8 @@ func (s *undoStep) keep(reason i18n.Text) {
 	s.draft.Mutations, s.kept = nil, []ImportUndoKept{{Reason: reason}}
 }
 
-func (p *undoPlan) build(ctx context.Context) error {
-	if err := p.recoverLastBatch(); err != nil {
-		return err
-	}
+// build plans all steps. runs are those that the person may undo.
+func (p *undoPlan) build(ctx context.Context, runs []run) error {
 	if err := p.findRecords(ctx); err != nil {
 		return err
 	}
@@ -72,29 +71,12 @@ func (p *undoPlan) build(ctx context.Context) error {
 			return err
 		}
 	}
-	return p.keepUsed(ctx)
-}
-
-// recoverLastBatch adds the edits that an import stored between its last checkpoint and a crash.
-func (p *undoPlan) recoverLastBatch() error {
-	if p.run.Ended {
-		return nil
+	if err := p.addLeftovers(ctx, runs); err != nil {
+		return err
 	}
-	p.run.Edits = slices.Clone(p.run.Edits)
-	for i := range p.run.Edits {
-		for edits := &p.run.Edits[i]; ; edits.Count++ {
-			next := edits.at(edits.Count)
-			edit, err := p.config.Store.Edit(next)
-			if err != nil {
-				return err
-			}
-			if edit == nil || edit.Action != exchange.Action || edit.Author != p.run.Person ||
-				slices.ContainsFunc(p.runs, func(r run) bool { return r.Edits.has(next) || r.Undo.has(next) }) {
-				break
-			}
-		}
-	}
-	return nil
+	err := p.keepUsed(ctx)
+	p.dropUnrelatedLeftovers()
+	return err
 }
 
 // findRecords adds a step for each record that the import's edits name. If an edit's content is erased or sealed, the records

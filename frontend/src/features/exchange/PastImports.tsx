@@ -50,7 +50,9 @@ export function PastImports() {
     if (run.partlyUndone === true) return texts.partlyUndone;
     if (run.undoneAt !== undefined) return texts.undone;
     if (run.byApi === true) return texts.byApi;
-    return run.ended ? texts.counts({ created: run.created, changed: run.changed }) : texts.interrupted;
+    const counts = texts.counts({ created: run.created, changed: run.changed });
+    if (run.ended) return counts;
+    return run.created + run.changed > 0 ? `${texts.interrupted} · ${counts}` : texts.interrupted;
   };
   const actionOf = (run: PastImport) => {
     if (run.partlyUndone === true) return texts.continueUndo;
