@@ -8,27 +8,6 @@ import (
 	"holdfast/backend/exchange/imports"
 )
 
-func TestThePreviewAsksWhichLinesAreHeadings(t *testing.T) {
-	p := apptest.New(t)
-	const guide = "# Guide\n\nRead this.\n\n## Take care\n\nSave.\n\n**Use C#**\n\n```\n**Code**\n```\n\n- **Item**\n\n**Ports**:\n\nOpen 443.\n"
-	id := p.PlanDocuments(t, "article", map[string]string{"a:b.md": guide}).ID
-	apptest.AssertContains(t, p.Body(t, "/imports/"+id), `"outline":[{"number":1,"text":"Read this.","level":0,"isPlain":true},`+
-		`{"number":2,"text":"Take care","level":2},`, `{"number":4,"text":"Use C#","level":0},`, `{"number":6,"text":"Ports:","level":0},`)
-	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"heading:2:a:b.md": "0"}})
-	p.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{"heading:4:a:b.md": "3"}})
-	p.RunImport(t, id)
-	const want = "Read this.\n\n**Take care**\n\nSave.\n\n### Use C# #\n\n```\n**Code**\n```\n\n- **Item**\n\n**Ports**:\n\nOpen 443."
-	if got := activeTitled(t, p, "Guide").Text("body"); got != want {
-		t.Errorf("the article is %q", got)
-	}
-}
-
-func TestADocumentWithOnlyMarkedHeadingsRaisesNoQuestion(t *testing.T) {
-	p := apptest.New(t)
-	id := p.PlanDocuments(t, "article", map[string]string{"a.md": "# Guide\n\n## Steps\n\n**Never** skip **this**\n"}).ID
-	apptest.AssertOmits(t, p.Body(t, "/imports/"+id), `"outline"`)
-}
-
 func TestAPageCanBeLeftOut(t *testing.T) {
 	p := apptest.New(t)
 	id := p.PlanDocuments(t, "article", map[string]string{
@@ -51,15 +30,14 @@ func TestTheAnswersAboutADocumentApplyToItsCorrection(t *testing.T) {
 		files := map[string]string{"backup.md": "# Backup\n\nRead this.\n\n" + steps, "old.md": "# Old\n\nIt is obsolete.\n"}
 		id := p.PlanDocuments(t, kind, files).ID
 		p.ReplanImport(t, id, imports.ImportCorrections{
-			Answers: map[string]string{"title:backup.md": "Tape backup", "heading:2:backup.md": "2", "page:old.md": "skip"},
+			Answers: map[string]string{"title:backup.md": "Tape backup", "page:old.md": "skip"},
 		})
 		p.RunImport(t, id)
 		apptest.AssertOmits(t, p.Body(t, "/imports/"+p.PlanDocuments(t, kind, files).ID), `"outcome":"create"`, `"outcome":"update"`)
 
 		files["backup.md"] = "# Backup\n\n**Owner**\n\nRead this.\n\n" + steps
 		preview := p.Body(t, "/imports/"+p.PlanDocuments(t, kind, files).ID)
-		apptest.AssertContains(t, preview, `"title":"Tape backup","outcome":"update"`, "You left the page out.",
-			`{"number":1,"text":"Owner","level":0}`, `{"number":3,"text":"Tapes","level":2}`)
+		apptest.AssertContains(t, preview, `"title":"Tape backup","outcome":"update"`, "You left the page out.")
 	}
 }
 
@@ -72,8 +50,7 @@ func TestAnUnchangedDocumentKeepsTheAnswersFromAnotherDevice(t *testing.T) {
 		files := map[string]string{"backup.md": backup, "safe.md": "# Safe\n\n**Key**\n\nAsk Bo.\n"}
 		id := ana.PlanDocuments(t, kind, files).ID
 		ana.ReplanImport(t, id, imports.ImportCorrections{Answers: map[string]string{
-			"title:backup.md": "Tape backup", "heading:4:backup.md": "0", "heading:6:backup.md": "2", "heading:8:backup.md": "3",
-			"heading:11:backup.md": "3", "title:safe.md": "Key", "heading:1:safe.md": "2",
+			"title:backup.md": "Tape backup", "title:safe.md": "Key",
 		}})
 		ana.RunImport(t, id)
 		if kind == "runbook" {
@@ -102,4 +79,13 @@ func TestAnEarlierFileStillReplacesItsCorrection(t *testing.T) {
 	expectPages(t, p, p.PlanDocuments(t, "article", second), "Backup update")
 	expectPages(t, p, p.PlanDocuments(t, "article", first), "Backup update")
 	expectContains(t, activeTitled(t, p, "Backup").Text("body"), "**Tapes**")
+}
+
+func TestAPageKeepsATitleThatAnEarlierReleaseTookFromItsText(t *testing.T) {
+	p := apptest.New(t)
+	const steps = "\n\nChange the tape in the library every Monday, and take the old one to the safe.\n"
+	expectPages(t, p, p.PlanDocuments(t, "article", map[string]string{"a.md": "# Tape backup\n\n## Steps" + steps}), "Tape backup create")
+	reconverted := map[string]string{"a.md": "**Tape backup**\n\n**Steps**" + steps}
+	expectPages(t, p, p.PlanDocuments(t, "article", reconverted), "Tape backup update")
+	expectPages(t, p, p.PlanDocuments(t, "article", reconverted), "Tape backup skip")
 }

@@ -19,7 +19,7 @@ type ImportDocuments struct {
 	Kind              string              `json:"kind" enum:"article,runbook"`
 	ImportsRestricted bool                `json:"importsRestricted" doc:"the answer to restricted is import, and not skip"`
 	ReplacesNamesakes bool                `json:"replacesNamesakes" doc:"the answer to namesakes is replace, and not keep"`
-	PageAnswers       map[string]string   `json:"pageAnswers,omitempty" doc:"the answers to title:PATH, page:PATH and heading:NUMBER:PATH"`
+	PageAnswers       map[string]string   `json:"pageAnswers,omitempty" doc:"the answers to title:PATH and page:PATH"`
 	Pages             []ImportPage        `json:"pages"`
 	Skipped           []ImportSkippedFile `json:"skipped"`
 
@@ -41,16 +41,6 @@ type ImportPage struct {
 	Namesake   bool        `json:"namesake,omitempty" doc:"an existing page has its title or path, but may be another document"`
 	Steps      int         `json:"steps,omitempty" doc:"for a runbook: the steps of a plan that is created from it"`
 	HTML       string      `json:"html,omitempty" doc:"in a dry run, for the first pages"`
-
-	Outline []ImportOutlineLine `json:"outline,omitempty" doc:"in a dry run, for the first pages, if they come from Word or their headings are doubtful"`
-}
-
-// ImportOutlineLine is a heading, or a short line that may be meant as one.
-type ImportOutlineLine struct {
-	Number  int    `json:"number" doc:"in the answer heading:NUMBER:PATH=LEVEL"`
-	Text    string `json:"text"`
-	Level   int    `json:"level" doc:"from 1 to 6, or 0 if the line is no heading"`
-	IsPlain bool   `json:"isPlain,omitempty" doc:"nothing in the document suggests that the line is a heading"`
 }
 
 // ImportSkippedFile is a file that is neither a page nor attached to one.

@@ -53,7 +53,6 @@ type page struct {
 	files   []pageFile
 	fileIDs map[string]record.ID // by path
 
-	outline   []ImportOutlineLine
 	isLeftOut bool
 
 	id      record.ID
@@ -70,11 +69,14 @@ type pageFile struct {
 
 // newPage returns a page without an id. It has an outcome only if it cannot be imported.
 func newPage(converted *document.Page, number int, options *ImportDocuments) *page {
-	source, outline := withAnswers(*converted, options.PageAnswers)
+	source := new(*converted)
+	if title := options.PageAnswers["title:"+source.Path]; title != "" {
+		source.Rename(title)
+	}
 	p := &page{source: source, number: number, fileIDs: map[string]record.ID{}, ImportPage: ImportPage{
 		Path: source.Path, Title: source.Title, Restricted: source.Restricted, Warnings: source.Warnings,
 	}}
-	p.outline, p.isLeftOut = outline, options.PageAnswers["page:"+p.Path] == "skip"
+	p.isLeftOut = options.PageAnswers["page:"+p.Path] == "skip"
 	for _, each := range source.Files {
 		file := describeFile(each)
 		p.fileIDs[each.Path] = file.ID
@@ -194,6 +196,6 @@ func renderPreviews(pages []*page) {
 			}
 			sources = append(sources, stored, inline)
 		}
-		p.HTML, p.Outline = strings.NewReplacer(sources...).Replace(html), p.outline
+		p.HTML = strings.NewReplacer(sources...).Replace(html)
 	}
 }

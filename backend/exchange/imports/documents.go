@@ -121,7 +121,7 @@ func (d *documentSource) applyAnswers(answers map[string]string) error {
 			return invalidDocuments(i18n.T(
 				"imports.documentAnswers",
 				"For documents, the answers are readers=agents or (for articles) portal, restricted=import or skip, "+
-					"namesakes=replace or keep, title:PATH=TITLE, page:PATH=import or skip, and heading:NUMBER:PATH=LEVEL with a level from 0 to 6.",
+					"namesakes=replace or keep, title:PATH=TITLE, and page:PATH=import or skip. Mark headings in the document itself.",
 			))
 		}
 	}

@@ -65,6 +65,7 @@ var rules = []struct {
 	{false, func(a, b Page) bool {
 		return a.Text == b.Text && (a.Title == b.Title && a.Text != "" || len(a.Text) >= distinctiveBytes)
 	}},
+	{false, isReconverted},
 	{true, func(a, b Page) bool { return hasSameNames(a, b) && !commonName.MatchString(a.Title) }},
 	{true, func(a, b Page) bool {
 		return a.Title == b.Title && (!commonName.MatchString(a.Title) || isSimilar(a.Text, b.Text))

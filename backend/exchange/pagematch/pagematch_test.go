@@ -34,3 +34,16 @@ func TestTheBetterMatchWinsWhateverTheOrder(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestAFileThatIsConvertedDifferentlyStaysTheSameDocument(t *testing.T) {
+	stored := New("article", "vpn.docx", "The VPN Guide", "## Berlin\n\n"+vpnText+"\n\n![](/files/marked)\n\n```sh\nvpn up\n```")
+	for text, want := range map[string]Match{
+		"**The VPN Guide**\n\n**Berlin**\n\n" + vpnText + "\n\n![](/files/plain)\n\n> 2\n\nvpn up": {ID: stored.ID},
+		"**Lyon**\n\n" + vpnText + "\n\nvpn up":                                                    {stored.ID, true},
+		"vpn up":                                                                                   {stored.ID, true},
+	} {
+		if got := Find([]Page{New("article", "vpn.docx", "VPN", text)}, []Page{stored})[0]; got != want {
+			t.Errorf("%q gives %v", text, got)
+		}
+	}
+}

@@ -11508,7 +11508,7 @@ export interface components {
             importsRestricted: boolean;
             /** @enum {string} */
             kind: "article" | "runbook";
-            /** @description the answers to title:PATH, page:PATH and heading:NUMBER:PATH */
+            /** @description the answers to title:PATH and page:PATH */
             pageAnswers?: {
                 [key: string]: string;
             };
@@ -11543,21 +11543,6 @@ export interface components {
             name: string;
             title: string;
         };
-        ImportOutlineLine: {
-            /** @description nothing in the document suggests that the line is a heading */
-            isPlain?: boolean;
-            /**
-             * Format: int64
-             * @description from 1 to 6, or 0 if the line is no heading
-             */
-            level: number;
-            /**
-             * Format: int64
-             * @description in the answer heading:NUMBER:PATH=LEVEL
-             */
-            number: number;
-            text: string;
-        };
         ImportPage: {
             /** @description in a dry run, for the first pages */
             html?: string;
@@ -11565,8 +11550,6 @@ export interface components {
             namesake?: boolean;
             /** @enum {string} */
             outcome: "create" | "update" | "skip" | "fail";
-            /** @description in a dry run, for the first pages, if they come from Word or their headings are doubtful */
-            outline?: components["schemas"]["ImportOutlineLine"][];
             path: string;
             /** @description why it is skipped or fails */
             reason?: string;
@@ -13148,7 +13131,7 @@ export interface components {
             changed: number;
             /** Format: int64 */
             created: number;
-            /** @description false after a crash; the counts are then unknown */
+            /** @description false after a crash; the counts are then those of what it had stored */
             ended: boolean;
             id: string;
             /** @description the file's name; an encrypted data folder forgets it when the program exits */
@@ -18245,7 +18228,6 @@ export type ImportDocuments = components['schemas']['ImportDocuments'];
 export type ImportError = components['schemas']['ImportError'];
 export type ImportFile = components['schemas']['ImportFile'];
 export type ImportMatch = components['schemas']['ImportMatch'];
-export type ImportOutlineLine = components['schemas']['ImportOutlineLine'];
 export type ImportPage = components['schemas']['ImportPage'];
 export type ImportPlan = components['schemas']['ImportPlan'];
 export type ImportProgress = components['schemas']['ImportProgress'];

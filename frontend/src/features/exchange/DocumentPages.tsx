@@ -6,7 +6,6 @@ import { Html } from '@/records/Html';
 import { useText } from '@/state/language';
 import { ToneBadge } from '@/ui/badges';
 import classes from './exchange.module.css';
-import { HeadingQuestion } from './HeadingQuestion';
 
 const badges = {
   create: { tone: 'good', icon: IconPlus },
@@ -124,13 +123,6 @@ interface PageEntryProps extends Correctable {
 function PageEntry({ page, startsOpen, isLeftOut, answering }: PageEntryProps) {
   const t = useText().importExport.documents;
   const [isOpen, setOpen] = useState(startsOpen);
-  const choose = (about: string, choice: string) => {
-    answering?.setPending({ ...answering.pending, [`${about}:${page.path}`]: choice });
-  };
-  const outline = page.outline?.map((line) => ({
-    ...line,
-    level: Number(answering?.pending[`heading:${String(line.number)}:${page.path}`] ?? line.level),
-  }));
   return (
     <div className={classes.page}>
       <div className={classes.line}>
@@ -145,7 +137,8 @@ function PageEntry({ page, startsOpen, isLeftOut, answering }: PageEntryProps) {
             aria-label={`${t.leaveOut}: ${page.title}`}
             checked={isLeftOut}
             onChange={(event) => {
-              choose('page', event.currentTarget.checked ? 'skip' : 'import');
+              const choice = event.currentTarget.checked ? 'skip' : 'import';
+              answering.setPending({ ...answering.pending, [`page:${page.path}`]: choice });
             }}
           />
         )}
@@ -154,9 +147,6 @@ function PageEntry({ page, startsOpen, isLeftOut, answering }: PageEntryProps) {
       {page.warnings?.map((warning, i) => (
         <ToneBadge key={i} tone="risk" icon={IconAlertTriangle} label={warning} wrap />
       ))}
-      {answering !== undefined && outline !== undefined && (
-        <HeadingQuestion outline={outline} startsOpen={startsOpen} choose={choose} />
-      )}
       {page.html !== undefined && (
         <details
           open={isOpen}

@@ -2836,11 +2836,6 @@ export interface Messages {
       rename: string;
       titleOf: (values: { path: string }) => string;
       leaveOut: string;
-      whichHeadings: string;
-      allLines: string;
-      makeHeading: string;
-      noHeading: string;
-      headingLevel: (values: { level: number }) => string;
       pages: string;
       create: string;
       update: string;
