@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"testing"
@@ -15,7 +16,7 @@ const importChunkBytes = 256 << 10
 // If the dry run finds nothing to create or change, the import is not run and the returned Result is nil.
 func (a *App) ImportTable(t testing.TB, kind, table string, corrections imports.ImportCorrections) imports.Import {
 	t.Helper()
-	planned := a.planImport(t, imports.ImportRequest{Name: "table.csv", Kind: kind}, []byte(table), corrections)
+	planned := a.ConfirmImport(t, a.planImport(t, imports.ImportRequest{Name: "table.csv", Kind: kind}, []byte(table), corrections))
 	if len(planned.Plan.Create) == 0 && planned.Plan.Change == 0 {
 		return planned
 	}
@@ -32,7 +33,7 @@ func (a *App) ImportDetected(t testing.TB, table string) imports.Import {
 // is the content, not a path.
 func (a *App) Import(t testing.TB, file string) imports.Import {
 	t.Helper()
-	return a.RunImport(t, a.PlanImport(t, file).ID)
+	return a.RunImport(t, a.ConfirmImport(t, a.PlanImport(t, file)).ID)
 }
 
 // PlanImport uploads a file of any supported format and returns the import after its dry run. file is the content, not a path.
@@ -81,6 +82,21 @@ func (a *App) ReplanImport(t testing.TB, id string, corrections imports.ImportCo
 		t.Fatal(err)
 	}
 	return a.waitForImport(t, id, "planned")
+}
+
+// ConfirmImport answers the open questions of a planned import with their suggestions, as a person who accepts the preview does.
+func (a *App) ConfirmImport(t testing.TB, planned imports.Import) imports.Import {
+	t.Helper()
+	answers := map[string]string{}
+	for _, question := range cmp.Or(planned.Table, &imports.ImportTable{}).Questions {
+		if question.Suggested != "" {
+			answers[question.Key()] = question.Suggested
+		}
+	}
+	if len(answers) == 0 {
+		return planned
+	}
+	return a.ReplanImport(t, planned.ID, imports.ImportCorrections{Answers: answers})
 }
 
 // RunImport runs a planned import and waits until its records are committed.

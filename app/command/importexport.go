@@ -3,7 +3,6 @@ package command
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -25,6 +24,7 @@ import (
 
 type importFlags struct {
 	as, kind, mapping string
+	saveMapping       string
 	answers           map[string]string
 	columns, words    map[string]string
 	dryRun            bool
@@ -53,6 +53,9 @@ func (e *environment) importCommand() *cobra.Command {
 	))
 	e.stringFlag(c, &flags.mapping, "mapping", i18n.T(
 		"command.importMappingFlag", "mapping file (default: the mapping that Holdfast suggests)",
+	))
+	e.stringFlag(c, &flags.saveMapping, "save-mapping", i18n.T(
+		"command.importSaveMappingFlag", "write the complete mapping, including its suggestions, to this file for use with --mapping",
 	))
 	c.Flags().StringToStringVar(
 		&flags.answers, "answer", nil,
@@ -99,23 +102,28 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 		return err
 	}
 	if x, err = waitForImport(ctx, conn, x.ID, "planned", line); err != nil {
-		return withTitleHint(err, x.Table)
+		return err
+	}
+	if err := saveMapping(flags.saveMapping, x.Mapping); err != nil {
+		return err
 	}
 	if question := cmp.Or(unansweredQuestionError(x.Table), unansweredReadersError(x.Documents)); flags.dryRun || question != nil {
 		err := e.print(x, func(w printer) {
 			kinds := fetchKindLabels(ctx, e, conn)
 			printDocuments(w, x.Documents)
 			printProposal(w, x.Table, kinds)
-			if question == nil {
+			if !slices.ContainsFunc(openQuestions(x.Table), func(q imports.ImportQuestion) bool { return q.Suggested == "" }) &&
+				unansweredReadersError(x.Documents) == nil {
 				printPreview(w, x.Plan.Preview, kinds)
 				printPlan(w, x.Plan, kinds, true)
 			}
-			printGuesses(w, x.Table)
+			printAssumptions(w, x.Table)
+			printQuestions(w, x.Table)
 		})
 		if err != nil {
 			return err
 		}
-		return errors.Join(question, failedLinesError(x.Plan))
+		return cmp.Or(question, failedLinesError(x.Plan))
 	}
 	if err := conn.call(ctx, http.MethodPost, "/imports/"+x.ID+"/run", nil, nil); err != nil {
 		return err
@@ -133,11 +141,24 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 		printDocuments(w, x.Documents)
 		printPlan(w, x.Result, fetchKindLabels(ctx, e, conn), false)
 		printUnmappedColumns(w, x.Table)
-		printGuesses(w, x.Table)
+		printAssumptions(w, x.Table)
 	}); err != nil {
 		return err
 	}
 	return failedLinesError(x.Result)
+}
+
+// saveMapping writes a mapping to the file at path, unless that is empty.
+func saveMapping(path, mapping string) error {
+	if path == "" {
+		return nil
+	}
+	if err := os.WriteFile(path, []byte(mapping), 0o666); err != nil {
+		return fault.Wrap(err, fault.Invalid, "command.import", i18n.T(
+			"command.mappingUnwritable", "The mapping file cannot be written. Check its folder and your permissions.",
+		))
+	}
+	return nil
 }
 
 // parseWordFlags parses the --word flags, which map a value in an imported file to a field's choice, as in status:parked=on_hold. It
@@ -161,21 +182,6 @@ func parseWordFlags(typed map[string]string) (map[string]map[string]string, erro
 		words[field][word] = key
 	}
 	return words, nil
-}
-
-// withTitleHint adds advice on --column and --kind to the error that no column of an imported table is mapped to the title. It returns
-// other errors unchanged.
-func withTitleHint(err error, table *imports.ImportTable) error {
-	cause, isFault := errors.AsType[*fault.Fault](err)
-	if !isFault || cause.Op != exchange.OpMapTitle || table == nil || len(table.Columns) == 0 {
-		return err
-	}
-	help := i18n.T(
-		"command.titleHint",
-		"To map a column to the title, use for example --column '{{.column}}=title'. If each row is a service, use --kind service.",
-		"column", table.Columns[0].Name,
-	)
-	return fault.New(fault.CodeOf(err), "command.import", i18n.Join(" ", fault.MessageOf(err), help))
 }
 
 // failedLinesError returns an error if any lines could not be imported, so that scripts notice.

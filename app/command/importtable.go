@@ -7,52 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/imports"
 )
 
-// unansweredQuestionError returns an error for the first question that must be answered before a table can be imported, or nil.
-func unansweredQuestionError(table *imports.ImportTable) error {
-	if table == nil {
-		return nil
-	}
-	for _, question := range table.Questions {
-		if question.Answer == "" {
-			return fault.New(fault.Invalid, "command.import", describeOpenQuestion(question.About, question.Choices[0].Key))
-		}
-	}
-	return nil
-}
-
-// describeOpenQuestion says how to answer a question. example is one of its choices.
-func describeOpenQuestion(about, example string) i18n.Text {
-	switch about {
-	case "kind":
-		return i18n.T(
-			"command.importKindUnclear",
-			"The headings and values do not show the record type of the rows. Specify it, for example with --kind {{.kind}}.", "kind", example,
-		)
-	case "keys":
-		return i18n.T(
-			"command.importKeysTeam", "The team for the product keys was not found. Create it first, or choose one of the answers above.",
-		)
-	case "item":
-		return i18n.T(
-			"command.importItemUnclear",
-			"Specify the licence or consumable to which these checkouts belong, for example with --answer 'item={{.answer}}'.",
-			"answer", example,
-		)
-	}
-	return i18n.T(
-		"command.importAmbiguous",
-		"The file can be read in more than one way. Choose one, for example with --answer '{{.question}}={{.answer}}'.",
-		"question", about, "answer", example,
-	)
-}
-
-// printProposal prints the proposed mapping of a table's columns and values, and the questions about it.
+// printProposal prints the proposed mapping of a table's columns and values, and its settings.
 func printProposal(w printer, table *imports.ImportTable, kinds kindLabels) {
 	if table == nil {
 		return
@@ -83,86 +43,18 @@ func printProposal(w printer, table *imports.ImportTable, kinds kindLabels) {
 		)
 	}
 	for _, question := range table.Questions {
-		if slices.Contains([]string{exchange.QuestionValues, exchange.QuestionHeadings, exchange.QuestionColumns}, question.About) {
-			continue // printGuesses explains these.
-		}
-		if question.Answer == "" {
-			w.println(i18n.T("command.question", "Question: {{.question}}", "question", question.About))
-		} else {
-			w.println(i18n.T(
-				"command.answeredQuestion", "Question: {{.question}} (using {{.answer}})", "question", question.About, "answer",
-				question.Answer,
-			))
-		}
-		for _, choice := range question.Choices {
-			fmt.Fprintf(w, "  --answer '%s=%s'   %s\n", question.About, choice.Key, w.locale.Text(choice.Sample))
+		if question.Answer != "" {
+			w.println(i18n.T("command.importSetting", "Setting: {{.flag}}", "flag", answerFlag(question, question.Answer)))
 		}
 	}
 }
 
-// printGuesses prints what is assumed about a table, including made-up headings, and asks about its unknown values.
-func printGuesses(w printer, table *imports.ImportTable) {
-	if table == nil {
-		return
-	}
-	for _, assumption := range table.Assumptions {
+// printAssumptions prints what the import supplies or decides for all rows of a table.
+func printAssumptions(w printer, table *imports.ImportTable) {
+	for _, assumption := range cmp.Or(table, &imports.ImportTable{}).Assumptions {
 		w.println(assumption)
 	}
-	for _, question := range table.Questions {
-		switch {
-		case question.About == exchange.QuestionHeadings && question.Answer == exchange.HeadingsAbsent:
-			w.println(i18n.T(
-				"command.importNoHeadings",
-				"The file has no headings, so its columns are named after their values: {{.columns}}. Correct them with --column, or use --answer headings=present.",
-				"columns", question.Choices[0].Sample,
-			))
-		case question.About == exchange.QuestionHeadings:
-			printHeaderRow(w, question)
-		case question.About == exchange.QuestionColumns:
-			printDoubtfulColumns(w, table.Columns)
-		case question.About == exchange.QuestionValues:
-			w.println(i18n.T(
-				"command.questionValues",
-				"Question: What do these unknown values mean? Repeat the import with --answer values=suggested to accept the suggestions, or change some with --word.",
-			))
-			for _, word := range table.Words {
-				if word.Suggested != "" {
-					fmt.Fprintf(w, "  --word %s   (%d)\n", quoteFlagValue(word.Field+":"+word.Word+"="+word.Suggested), word.Count)
-				}
-			}
-		}
-	}
 }
-
-// printHeaderRow says which row is read as the headings, and how to choose another.
-func printHeaderRow(w printer, question imports.ImportQuestion) {
-	for _, choice := range question.Choices {
-		if choice.Key == question.Answer {
-			w.println(i18n.T(
-				"command.importHeaderRow",
-				"The headings are read from this row: “{{.row}}”. If another line holds them, give its number, as in --answer headings=2. If none does, use --answer headings=absent.",
-				"row", choice.Sample,
-			))
-		}
-	}
-}
-
-// printDoubtfulColumns asks about the columns whose fields are uncertain, each with the flag that would confirm its suggestion.
-func printDoubtfulColumns(w printer, columns []imports.ImportColumn) {
-	w.println(i18n.T(
-		"command.questionColumns",
-		"Question: Which fields do these columns hold? Use --answer columns=suggested to accept the fields below, and change any of them with --column.",
-	))
-	for _, column := range columns {
-		if column.Doubt != "" {
-			flag := quoteFlagValue(column.Name + "=" + cmp.Or(column.Likely, column.Field))
-			fmt.Fprintf(w, "  --column %-44s %s\n", flag, strings.Join(column.Samples, " | "))
-		}
-	}
-}
-
-// quoteFlagValue makes a file's text safe to paste into a shell.
-func quoteFlagValue(pair string) string { return "'" + strings.ReplaceAll(pair, "'", `'\''`) + "'" }
 
 // printLineErrors prints each reason for rejecting lines once.
 func printLineErrors(w printer, rejected []imports.ImportError) {
@@ -211,6 +103,8 @@ func describeValueMapping(kind i18n.Text, word *imports.ImportValueMapping) i18n
 	switch {
 	case word.Key != "":
 		return i18n.Verbatim(word.Key)
+	case word.Suggested != "":
+		return i18n.T("command.valueSuggested", "{{.choice}} (suggested)", "choice", word.Suggested)
 	case word.Kept:
 		return i18n.T("command.valueKept", "kept as a new value of {{.field}}", "field", word.Field)
 	case word.Known:
@@ -284,12 +178,6 @@ func describeWarning(warning imports.ImportWarning) i18n.Text {
 			"The product keys in the column “{{.column}}” are not imported, because every agent could read them (rows: {{.rows}}). To keep them, create or choose a team that may read them. Restrict existing licences to that team first.",
 			"column", warning.Column, "rows", warning.Count,
 		)
-	case "guessed_currency":
-		return i18n.T(
-			"command.warningGuessedCurrency",
-			"Several currencies use the symbol in the column “{{.column}}” (rows: {{.rows}}). It is read as {{.currency}}. To choose another, use --answer.",
-			"column", warning.Column, "rows", warning.Count, "currency", warning.Currency,
-		)
 	case "mixed_currencies":
 		return i18n.T(
 			"command.warningMixedCurrencies",
@@ -313,18 +201,6 @@ func describeWarning(warning imports.ImportWarning) i18n.Text {
 			"command.warningPartial",
 			"The column “{{.column}}” is only partly used (rows: {{.rows}}). {{.detail}}",
 			"column", warning.Column, "rows", warning.Count, "detail", warning.Detail,
-		)
-	case "guessed_comma":
-		return i18n.T(
-			"command.warningGuessedComma",
-			"The comma in the column “{{.column}}” may separate thousands or three decimals (rows: {{.rows}}). It is read as a thousands separator unless you answer the question about amounts.",
-			"column", warning.Column, "rows", warning.Count,
-		)
-	case "guessed_scale":
-		return i18n.T(
-			"command.warningGuessedScale",
-			"The numbers in the column “{{.column}}” are read with 1 as the highest level (rows: {{.rows}}). If 1 is the lowest, use --answer scale=3-highest, 4-highest or 5-highest.",
-			"column", warning.Column, "rows", warning.Count,
 		)
 	case "public_comments":
 		return i18n.T(

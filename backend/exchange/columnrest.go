@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
@@ -43,56 +42,29 @@ func (t *Table) keepsRest() bool {
 // isRest reports whether an unmapped column is one that neither Holdfast's own lists have nor the user has left out.
 func (t *Table) isRest(column int) bool {
 	heading := t.Headings[column]
-	_, isChosen := t.options.Corrected[heading]
+	_, isChosen := t.chosenField(heading)
 	return !isChosen && !vocabulary.IsCommonListHeading(heading) && !isFieldOf(t.kind, heading) &&
 		(t.keepsRest() || !vocabulary.IsDue(heading))
 }
 
-// mapRest maps the columns that have no field to the additional details. Any kind keeps there the companies and ids
-// that stand where people were expected.
+// mapRest maps the columns that have no field to the additional details. Any kind keeps there what a known heading announces, although
+// its values or another column keep it from its field.
 func (t *Table) mapRest() {
 	if !t.isFreeForm(t.kind) || !canImportField(t.kind, trait.FieldOtherDetails) || slices.ContainsFunc(t.Headings, t.isDetailsHeading) {
 		return
 	}
 	for i, heading := range t.Headings {
-		_, isChosen := t.options.Corrected[heading]
-		if t.FieldOf(heading) != "" || isChosen || !isHeading(heading) || heading == t.Mapping.Key && !t.hasSeveralSources() ||
-			t.secret[i] || isSensitive(vocabulary.Normalise(heading)) {
+		_, isChosen := t.chosenField(heading)
+		if t.FieldOf(heading) != "" || isChosen || heading == "" || heading[0] == '#' ||
+			heading == t.Mapping.Key && !t.hasSeveralSources() ||
+			t.secret[i] || isSensitive(vocabulary.Normalise(heading)) ||
+			t.misfit(t.kind, fieldForHeading(t.kind, heading), i) == WarnRowNumbers {
 			continue
 		}
-		field, _ := t.kind.Field(fieldForHeading(t.kind, heading, t.Tool))
-		if field.Target == identity.Person && t.namesNoPeople(t.kind, i) ||
-			t.keepsRest() && (t.isRest(i) || field.Type == record.TypeChoice && t.isOutvoted(field.Name)) &&
-				t.misfit(t.kind, field.Name, i) == "" {
+		if t.Doubts[heading] != "" || t.keepsRest() && t.isRest(i) {
 			t.Mapping.Fields[heading] = trait.FieldOtherDetails
 		}
 	}
-}
-
-// isOutvoted reports whether the import, and not the user, has chosen another column for a field.
-func (t *Table) isOutvoted(field string) bool {
-	return kindFit{fields: t.Mapping.Fields}.mapsAnyOf(field) && !kindFit{fields: t.options.Corrected}.mapsAnyOf(field)
-}
-
-// hidesStatus reports whether a column that only goes into the details seems to hold the status, which no other column supplies.
-func (t *Table) hidesStatus(column int) bool {
-	isNamed, isOther := announces(t.Headings[column], trait.FieldStatus)
-	return isNamed && !isOther && t.targets[column] == trait.FieldOtherDetails && t.keepsRest() && t.isRest(column) &&
-		t.stateField() != "" && t.headingOf(t.stateField()) == "" && !vocabulary.IsRegion(t.Headings, column) && !t.holdsRegions(column) &&
-		!slices.Contains(t.sample.columns[column], "Managed") // Intune's "Device state" is about the enrolment.
-}
-
-var (
-	regionCode    = regexp.MustCompile(`^[A-Z]{2}$`)
-	regionHeading = regexp.MustCompile(`^(regi(on|ao|oes)|city|cidade|ciudad|municipio|country|pais)`)
-)
-
-// holdsRegions reports whether a column such as "State" has codes like "SP" and stands beside a region or a city, and so is no status.
-func (t *Table) holdsRegions(column int) bool {
-	isPlace := func(heading string) bool { return regionHeading.MatchString(vocabulary.Joined(heading)) }
-	codes := t.sample.columns[column]
-	return codes.Most(regionCode.MatchString) && !slices.Contains(codes, "OK") &&
-		slices.ContainsFunc(t.Headings[max(0, column-1):min(len(t.Headings), column+2)], isPlace)
 }
 
 // isInName reports whether a column holds first or last names that the imported names of the first rows include.
@@ -106,9 +78,6 @@ func (t *Table) isInName(column int) bool {
 func (t *Table) noteUnusedColumns() {
 	t.misfits = make([]string, len(t.Headings))
 	for i, heading := range t.Headings {
-		if t.hidesStatus(i) {
-			t.misfits[i] = WarnUnreadable
-		}
 		if t.exposesComments(i) {
 			t.misfits[i] = WarnPublicComments
 		}
@@ -116,12 +85,9 @@ func (t *Table) noteUnusedColumns() {
 			continue
 		}
 		if len(t.sample.columns[i]) > 0 {
-			t.misfits[i] = t.misfit(t.kind, fieldForHeading(t.kind, heading, t.Tool), i)
+			t.misfits[i] = t.misfit(t.kind, fieldForHeading(t.kind, heading), i)
 		}
 		switch {
-		case t.misfits[i] == "" && t.isFreeForm(t.kind) && choiceHeadings[fieldForHeading(t.kind, heading, "")] != nil &&
-			t.isOutvoted(fieldForHeading(t.kind, heading, "")) && !vocabulary.IsRegion(t.Headings, i):
-			t.misfits[i] = WarnUnusedColumn
 		case t.misfits[i] != "" || !t.isFreeForm(t.kind) && (t.Tool != vocabulary.GLPI || t.kind.Name != asset.Asset) || !t.isRest(i):
 		case t.secret[i]:
 			t.misfits[i] = WarnSecret

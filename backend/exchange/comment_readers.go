@@ -37,7 +37,7 @@ func (t *Table) findMarks() map[int]tabular.Mark {
 // decidesReaders reports whether a column is used to tell replies from notes.
 func (t *Table) decidesReaders(column int) bool {
 	_, isMark := t.marks[column]
-	return isMark && kindFit{fields: t.Mapping.Fields}.mapsAnyOf(trait.FieldReplies)
+	return isMark && t.Mapping.mapsAnyOf(trait.FieldReplies)
 }
 
 // hasMarks reports whether the file says for each comment under a heading who may read it.
@@ -55,7 +55,8 @@ func (t *Table) hasUnknownReaders(heading string) bool {
 	holdsNotes := func(other string) bool {
 		return slices.Contains([]string{"internal notes", "work notes"}, vocabulary.Normalise(other)) && t.rows.SeparatesNotes(other)
 	}
-	return hasRequester && t.chosenField(heading) == "" && !isPublicHeading(heading) && !t.hasMarks(heading) &&
+	_, isChosen := t.chosenField(heading)
+	return hasRequester && !isChosen && !isPublicHeading(heading) && !t.hasMarks(heading) &&
 		!slices.ContainsFunc(t.Headings, holdsNotes)
 }
 
@@ -91,7 +92,7 @@ func (t *Table) markReplies(row *tabular.Row) {
 // commentField returns the field for a comment of the current row. What the file marks as internal is a note in any column.
 func (t *Table) commentField(column int, c comment) string {
 	isWorkNote := c.journal != "" &&
-		(fieldForHeading(t.kind, c.journal, "") == trait.FieldNotes || internalLabel.MatchString(vocabulary.Normalise(c.journal)))
+		(fieldForHeading(t.kind, c.journal) == trait.FieldNotes || internalLabel.MatchString(vocabulary.Normalise(c.journal)))
 	if t.targets[column] == trait.FieldReplies && t.isPublic[column] && !isWorkNote {
 		return trait.FieldReplies
 	}

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/match"
+	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -76,7 +77,7 @@ func (t *Table) findCorrections(from io.ReadSeeker) error {
 func (t *Table) traitsOfRow(cells []string) match.Traits {
 	title, _ := t.titleOf(cells)
 	traits := match.Traits{Title: normaliseName(title), Text: textTrait(t.toMarkdown(t.cellOf(cells, trait.FieldDescription)))}
-	if at, isDated := t.parseAnyDate(t.creationCell(cells)); isDated {
+	if at, isDated := t.parseDate(max(0, slices.Index(t.targets, vocabulary.CreatedAt)), t.creationCell(cells)); isDated {
 		traits.Created, traits.HasTimeOfDay = minuteKey(at), !at.Equal(startOfDay(at))
 	}
 	person := t.requesterOf(cells)

@@ -17,26 +17,25 @@ func (t *Table) defaultStatus() string {
 	return cmp.Or(answer, t.Mapping.State)
 }
 
-// askAboutStatus offers the statuses of the table's kind if no column has one.
+// askAboutStatus offers the statuses of the table's kind if no column has one. A list of contracts usually holds signed ones, which the
+// user must confirm.
 func (t *Table) askAboutStatus() {
 	field := t.stateField()
-	if !t.options.Proposes && t.Mapping.Status == "" || t.options.Choices == nil || t.snipe != nil || t.Mapping.State == "" ||
-		slices.Contains(t.targets, field) {
+	if t.options.Choices == nil || t.snipe != nil || t.Mapping.State == "" || slices.Contains(t.targets, field) {
 		return
-	}
-	if t.options.Proposes && t.options.SetsAnyStatus && t.isDetected && t.kind.Name == contract.Contract && t.isFreeForm(t.kind) {
-		t.Mapping.Status = cmp.Or(t.Mapping.Status, t.firstChoice(field, []string{contract.Active})) // A list holds signed contracts.
 	}
 	var choices []QuestionChoice
 	for _, choice := range t.options.Choices(t.kind.Name, field) {
 		choices = append(choices, QuestionChoice{choice.Key, i18n.Term(choice.Label)})
 	}
-	answer := t.defaultStatus()
-	if _, isKnown := t.choiceKey(field, t.Mapping.Status); !isKnown {
-		answer = "" // The import waits for a status that exists.
-	}
-	if len(choices) > 1 {
-		t.addQuestion(questionStatus, answer, choices...)
+	switch _, isKnown := t.choiceKey(field, t.Mapping.Status); {
+	case len(choices) < 2:
+	case !isKnown: // The import waits for a status that exists.
+		t.addQuestion(questionStatus, "", choices...)
+	case t.Mapping.Status == "" && t.kind.Name == contract.Contract && t.options.SetsAnyStatus && (t.isSuggested || t.options.IsSaved):
+		t.ask(questionStatus, t.firstChoice(field, []string{contract.Active, t.Mapping.State}), choices...)
+	default:
+		t.addQuestion(questionStatus, t.defaultStatus(), choices...)
 	}
 }
 

@@ -1,7 +1,6 @@
 package exchange
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"slices"
 	"strings"
@@ -32,10 +31,10 @@ func (t *Table) countEqualRows(counts rowCounts, cells []string) int {
 	return counts[hash] - 1
 }
 
-// findEqualRow notes the first row that repeats another, if the question may be asked.
+// findEqualRow notes the first row that repeats another.
 func (s *surveyor) findEqualRow(row tabular.Row) {
 	t, cells := s.table, row.Cells
-	if s.equal == "" && (t.options.Proposes || t.Mapping.Equal != "") && t.countEqualRows(s.rowCounts, cells) > 0 {
+	if s.equal == "" && t.countEqualRows(s.rowCounts, cells) > 0 {
 		if title, _ := t.titleOf(cells); !t.isPreparedRow(row, title) {
 			s.equal = t.rowSample(cells)
 		}
@@ -50,7 +49,7 @@ func (t *Table) rowSample(cells []string) string {
 	return truncateSample(strings.Join(slices.DeleteFunc(shown, isBlank), " · "))
 }
 
-// askAboutEqualRows proposes a record for each row, as for the cables in a stock list. Only an equal creation time shows a duplicate.
+// askAboutEqualRows suggests a record for each row, as for the cables in a stock list. Only an equal creation time shows a duplicate.
 func (s *surveyor) askAboutEqualRows() {
 	t := s.table
 	if s.equal == "" {
@@ -60,9 +59,8 @@ func (s *surveyor) askAboutEqualRows() {
 	if t.kind.Name != asset.Asset && slices.Contains(t.targets, vocabulary.CreatedAt) {
 		likely = equalRowsAreOne
 	}
-	t.Mapping.Equal = cmp.Or(t.Mapping.Equal, likely)
-	t.addQuestion(
-		questionEqualRows, t.Mapping.Equal,
+	t.ask(
+		questionEqualRows, likely,
 		QuestionChoice{equalRowsAreEach, i18n.Verbatim(s.equal)}, QuestionChoice{Key: equalRowsAreOne},
 	)
 }

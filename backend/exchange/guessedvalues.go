@@ -21,8 +21,8 @@ func (t *Table) hasEnded(word string) bool {
 	return phase == "resolved" || phase == "closed"
 }
 
-// collectCategory notes a status category that contradicts what the row's status seems to mean. The workflow's own names and the user's
-// choices need no interpretation.
+// collectCategory notes the status category of a status that is unknown, or seems to mean something else. The workflow's own names and the
+// user's choices need no interpretation.
 func (s *surveyor) collectCategory(cells []string) {
 	t := s.table
 	if s.categoryColumn < 0 || len(s.categories) >= wordsMaxShown {
@@ -31,20 +31,20 @@ func (s *surveyor) collectCategory(cells []string) {
 	word, category := t.cellOf(cells, trait.FieldStatus), strings.TrimSpace(cells[s.categoryColumn])
 	_, isMapped := t.Mapping.Words[trait.FieldStatus][word]
 	isStatus := t.isChoiceOf(t.kind, trait.FieldStatus)
-	if !isMapped && isStatus(word) && isStatus(category) && t.hasEnded(word) != t.hasEnded(category) &&
+	if !isMapped && !isBlank(word) && isStatus(category) && (!isStatus(word) || t.hasEnded(word) != t.hasEnded(category)) &&
 		t.options.Choice(t.kind.Name, trait.FieldStatus, word) == "" {
 		s.categories[word] = category
 	}
 }
 
-// followStatusCategories makes the contradicted statuses mean their categories, which the source tool has fixed.
+// followStatusCategories makes those statuses mean their categories, which the source tool has fixed.
 func (s *surveyor) followStatusCategories() {
 	t := s.table
 	t.categories = s.categories
 	clear(t.choiceCache)
 	for i, word := range t.Words {
 		if word.Field == trait.FieldStatus && t.categories[word.Word] != "" {
-			t.Words[i].Key, _ = t.choiceKey(word.Field, word.Word)
+			t.Words[i].Key, t.Words[i].Known = t.choiceKey(word.Field, word.Word)
 		}
 	}
 }

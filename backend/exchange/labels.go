@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"holdfast/backend/core/formerlabel"
@@ -57,4 +58,27 @@ func hasOtherLabel(kind *record.Kind, field record.Definition, plain string) boo
 	isHeading := func(label string) bool { return label != field.Label && joinedLabel(label) == plain }
 	return slices.ContainsFunc(formerlabel.OfField(kind.Name, field.Name), isHeading) ||
 		slices.ContainsFunc(i18n.Translations(field.Label), isHeading)
+}
+
+// fieldByNameOrLabel returns the importable field whose name, label or configuration key equals the heading, or "".
+func fieldByNameOrLabel(kind *record.Kind, column string) string {
+	plain := vocabulary.Joined(column)
+	for _, field := range kind.Fields {
+		key := strings.TrimPrefix(field.Name, record.CustomFieldPrefix)
+		if plain != "" && (plain == joinedLabel(key) || plain == joinedLabel(field.Name) ||
+			plain == joinedLabel(field.Label)) &&
+			canImportField(kind, field.Name) {
+			return field.Name
+		}
+	}
+	return ""
+}
+
+// isFieldOf reports whether a heading names any field of the kind, including fields that cannot be imported.
+func isFieldOf(kind *record.Kind, heading string) bool {
+	plain := vocabulary.Joined(heading)
+	return slices.ContainsFunc(kind.Fields, func(field record.Definition) bool {
+		return plain == joinedLabel(field.Name) || plain == joinedLabel(field.Label) ||
+			hasOtherLabel(kind, field, plain)
+	})
 }

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -75,4 +76,17 @@ func parseAmount(text, currency string, isNumber bool) (cents int64, ok, isExact
 	}
 	cents, ok = parseCents(text)
 	return cents, ok, true
+}
+
+// parseScaledAmount is parseAmount for a number of cents, thousands or millions, all of whose decimals count. unit is in cents.
+func parseScaledAmount(text string, unit float64, hasDecimals bool) (cents int64, ok, isExact bool) {
+	fraction := "0"
+	if mark, digits, isRepeated := lastGroup(text); digits != "" && !isRepeated && (hasDecimals || !loneMark.MatchString(text)) {
+		at := strings.LastIndexByte(text, mark)
+		text, fraction = text[:at]+string(mark)+"01"+text[at+1+len(digits):], digits // The one cent keeps the sign of -0.5.
+	}
+	whole, ok := parseCents(text)
+	part, _ := strconv.ParseFloat("0."+fraction, 64)
+	value := math.Copysign(math.Abs(float64(whole/100))+part, float64(whole)) * unit
+	return int64(math.Round(value)), ok && math.Abs(value) < 1e15, math.Abs(value-math.Round(value)) < 1e-3
 }

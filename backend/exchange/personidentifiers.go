@@ -59,7 +59,7 @@ func (t *Table) findSubjectColumns() subjectColumns {
 		}
 		joined, isUnmapped := vocabulary.Joined(heading), t.targets[i] == "" || t.targets[i] == trait.FieldOtherDetails
 		if isUnmapped && (employeeNumberHeading.MatchString(joined) ||
-			person != nil && fieldForHeading(person, heading, "") == identity.FieldEmployeeNumber) {
+			person != nil && fieldForHeading(person, heading) == identity.FieldEmployeeNumber) {
 			return subjectColumns{t.targets[name], name, i, true}
 		}
 		if found.field == "" && t.isFreeForm(t.kind) && personIDHeading.MatchString(joined) &&

@@ -42,8 +42,6 @@ var namedTerms = map[string]int64{
 	"annual": 12, "annually": 12, "yearly": 12, "jährlich": 12,
 }
 
-func isTerm(text string) bool { return shape.HasDigit(text) || namedTerms[strings.ToLower(text)] > 0 }
-
 func (s unitScale) index(unit string) int {
 	return slices.IndexFunc(s.units, func(spellings string) bool { return slices.Contains(strings.Fields(spellings), unit) })
 }
@@ -154,7 +152,7 @@ func unitInHeading(field record.Definition, heading string) string {
 	return ""
 }
 
-// unitBySize returns the unit of bare numbers that are too large for their field's own, and otherwise "".
+// unitBySize suggests the unit of bare numbers that are too large for their field's own, and otherwise "".
 func unitBySize(field record.Definition, values shape.Column) string {
 	reach := func(least int64) bool {
 		return values.Most(func(value string) bool {
@@ -165,41 +163,32 @@ func unitBySize(field record.Definition, values shape.Column) string {
 	switch {
 	case field.Name != fieldMemory && field.Name != "own_disk":
 	case reach(1 << 29):
-		return "bytes"
+		return "b"
 	case field.Name == fieldMemory && reach(4_000_000):
-		return "kib"
+		return "kb"
 	case field.Name == fieldMemory && reach(2000), reach(30_000):
-		return "mib"
+		return "mb"
 	}
 	return ""
 }
 
-// columnUnit is the unit of a column's bare numbers, or "" for that of its field.
-type columnUnit struct {
-	name     string
-	isStated bool // by the heading
+// unitsFor returns the units that convert into that of a field.
+func unitsFor(field record.Definition) (units []string) {
+	for _, scale := range unitScales {
+		for i := 0; i < len(scale.units) && scale.index(unitOf(field)) >= 0; i++ {
+			units = append(units, strings.Fields(scale.units[i])[0])
+		}
+	}
+	return units
 }
 
-// readQuantity parses a cell's number in the unit of a field, and warns if some of the cell is lost or it alone needs another unit.
+// readQuantity parses a cell's number in the unit of a field, and warns if some of the cell is lost.
 func (t *Table) readQuantity(field record.Definition, column int, cell string) (int64, bool) {
-	text := t.withEvidentFraction(column, cell)
-	unit, known := t.units[column]
-	if !known {
-		var values shape.Column
-		for _, value := range t.sample.columns[column] {
-			values = append(values, t.withEvidentFraction(column, value))
-		}
-		stated := unitInHeading(field, t.Headings[column])
-		if unit = (columnUnit{cmp.Or(stated, unitBySize(field, values)), stated != ""}); unitFactor(stated, field) == 1 {
-			unit.name = ""
-		}
-		t.units[column] = unit
+	unit := t.units[column]
+	if unitFactor(unit, field) == 1 || field.Name == contract.FieldNotice {
+		unit = ""
 	}
-	if own := unitBySize(field, shape.Column{text}); !unit.isStated && own != "" && own != unit.name {
-		unit.name = own
-		t.warnOfPart(partOtherUnit, column, cell)
-	}
-	n, ok, detail := parseQuantity(text, unit.name, field)
+	n, ok, detail := parseQuantity(t.withEvidentFraction(column, cell), unit, field)
 	if !detail.IsZero() && n != 0 {
 		t.warnOfPart(detail, column, cell)
 	}
@@ -214,21 +203,15 @@ func countsDays(notice string) bool {
 	return isBare && n > noticeMonthsMax
 }
 
-// splitNotice sets the unit of a notice period such as "30 days" from its cell or heading, unless that has a column. It returns
+// splitNotice sets the unit of a notice period such as "30 days" from its cell or format, unless that has a column. It returns
 // the number.
 func (b *rowBuilder) splitNotice(column int, cell string) string {
 	t := b.table
 	number, unit, key := t.cutNotice(cell)
 	if unit == "" {
-		key = t.noticeUnitIn(t.Headings[column])
+		key = t.units[column]
 	}
-	if t.headingOf(contract.FieldNoticeUnit) != "" {
-		return cell
-	}
-	if key == "" && isDigits(cell) && t.isFreeForm(t.kind) &&
-		(countsDays(cell) || slices.ContainsFunc(t.sample.columns[column], countsDays)) {
-		key, _ = t.choiceKey(contract.FieldNoticeUnit, "days")
-	} else if key == "" {
+	if key == "" || t.headingOf(contract.FieldNoticeUnit) != "" {
 		return cell
 	}
 	b.setDefault(contract.FieldNoticeUnit, record.Text(key), nil)
@@ -255,20 +238,6 @@ func (t *Table) cutNotice(cell string) (number, unit, key string) {
 	number, unit, _ = strings.Cut(strings.TrimSuffix(cell, " notice"), " ")
 	key, _ = t.choiceKey(contract.FieldNoticeUnit, unit)
 	return number, unit, key
-}
-
-// describeBareNotice says how notice periods without a unit are read, if the first rows have any.
-func (t *Table) describeBareNotice() []i18n.Text {
-	column := slices.Index(t.targets, contract.FieldNotice)
-	if t.kind.Name != contract.Contract || column < 0 || t.headingOf(contract.FieldNoticeUnit) != "" || !t.isFreeForm(t.kind) ||
-		!slices.ContainsFunc(t.sample.columns[column], isDigits) || t.noticeUnitIn(t.Headings[column]) != "" {
-		return nil
-	}
-	return []i18n.Text{i18n.T(
-		"exchange.assumedNoticeUnit",
-		"Numbers without a unit under “{{.column}}” are read as months, or all as days if one is above {{.limit}}.",
-		"column", t.Headings[column], "limit", noticeMonthsMax,
-	)}
 }
 
 // noticeUnitIn returns the key of the unit with which a heading ends, or "".

@@ -1,7 +1,6 @@
 package exchange
 
 import (
-	"cmp"
 	"strconv"
 
 	"holdfast/backend/core/i18n"
@@ -24,22 +23,16 @@ func (t *Table) lacksRenewalTerm(cells []string) bool {
 	return renewal == string(contract.ByMonths) && isBlank(t.cellOf(cells, contract.FieldRenewalMonths))
 }
 
-// askAboutRenewal proposes a year, which is the commonest term.
-func (t *Table) askAboutRenewal() {
+// askAboutRenewal suggests a year, which is the commonest term.
+func (t *Table) askAboutRenewal() error {
+	answers := []string{"1", "3", "6", "12", "24", "36", renewalUnknown}
 	if t.termlessRenewals == 0 {
-		return
+		return nil
 	}
-	if t.options.Proposes {
-		t.Mapping.Renewal = cmp.Or(t.Mapping.Renewal, "12")
+	if t.ask(questionRenewal, "12", plainChoices(answers...)...); t.renewalMonths() == 0 && t.Mapping.Renewal != renewalUnknown {
+		return invalidAnswerError(questionRenewal, t.Mapping.Renewal, answers...)
 	}
-	answer := cmp.Or(t.Mapping.Renewal, renewalUnknown)
-	if t.renewalMonths() == 0 && answer != renewalUnknown {
-		answer = "" // The import waits for a valid answer.
-	}
-	t.addQuestion(
-		questionRenewal, answer, QuestionChoice{Key: "1"}, QuestionChoice{Key: "3"}, QuestionChoice{Key: "6"}, QuestionChoice{Key: "12"},
-		QuestionChoice{Key: "24"}, QuestionChoice{Key: "36"}, QuestionChoice{Key: renewalUnknown},
-	)
+	return nil
 }
 
 // renewalMonths returns the answer to questionRenewal, or 0 if it is no term.

@@ -28,7 +28,7 @@ func (t *Table) numberRepeatedHeadings(kind *record.Kind) {
 			return row.Problem.IsZero() && !isBlank(row.Cells[first]) && !isBlank(row.Cells[i]) &&
 				!IsSameName(row.Cells[first], row.Cells[i])
 		}
-		_, isChosen := t.options.Corrected[numbered]
+		_, isChosen := t.options.Chosen[numbered]
 		if !slices.Contains(t.Headings, numbered) && (isChosen || t.Mapping.Fields[numbered] != "" ||
 			!t.formsList(kind, heading) && slices.ContainsFunc(t.sample.ahead, disagrees)) {
 			t.numbered[i] = numbered
@@ -52,7 +52,7 @@ func (t *Table) formsList(kind *record.Kind, heading string) bool {
 	}
 	name := t.FieldOf(heading)
 	if t.Mapping.Fields == nil {
-		name = fieldForHeading(kind, heading, t.Tool)
+		name = fieldForHeading(kind, heading)
 	}
 	field, _ := kind.Field(name)
 	return field.Rule == record.RuleSet || field.Rule == record.RuleList || name == trait.FieldOtherDetails

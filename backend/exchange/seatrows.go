@@ -57,11 +57,11 @@ func (t *Table) seatKeys(cells []string) (keys [2]string, users int) {
 	return keys, users
 }
 
-// collectSeat adds a row to the group of its licence, if the question may be asked.
+// collectSeat adds a row to the group of its licence.
 func (s *surveyor) collectSeat(row tabular.Row) {
 	t := s.table
 	keys, users := t.seatKeys(row.Cells)
-	if users < 0 || !t.options.Proposes && t.Mapping.Seats == "" {
+	if users < 0 {
 		return
 	}
 	user := t.userOfSeat(row.Cells)
@@ -92,9 +92,8 @@ func (t *Table) userOfSeat(cells []string) string {
 
 func (s *surveyor) askAboutSeats() {
 	if t := s.table; s.seats != "" {
-		t.Mapping.Seats = cmp.Or(t.Mapping.Seats, seatsTogether)
-		t.addQuestion(
-			questionSeats, t.Mapping.Seats,
+		t.ask(
+			questionSeats, seatsTogether,
 			QuestionChoice{seatsTogether, i18n.Verbatim(truncateSample(s.seats))}, QuestionChoice{Key: seatsApart},
 		)
 	}

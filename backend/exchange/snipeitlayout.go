@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/snipeit"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
@@ -32,7 +33,8 @@ func (t *Table) detectSnipeIT() error {
 	t.secret = make([]bool, len(t.Headings))
 	for i, heading := range t.Headings {
 		t.secret[i] = vocabulary.IsSecret(heading) && !t.sample.columns[i].All(isYesOrNo) || file != nil && file.IsSecret(i) ||
-			t.holdsUnheadedPasswords(i)
+			t.Mapping.Headings == HeadingsAbsent && t.sample.columns[i].Most(shape.MayBePassword) &&
+				t.Mapping.Fields[heading]+t.options.Chosen[heading] == ""
 	}
 	if file == nil || cmp.Or(t.Mapping.Kind, file.Kind) != file.Kind {
 		return nil

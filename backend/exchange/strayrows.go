@@ -1,15 +1,12 @@
 package exchange
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/identity"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
@@ -22,87 +19,6 @@ func (o *occurrences) addIf(applies bool, row tabular.Row) {
 	if applies {
 		if o.count++; o.count == 1 {
 			o.line = row.Line
-		}
-	}
-}
-
-// strayRows are the rows that can be read, but may not be one record each.
-type strayRows struct {
-	hidden, swallowing, headings, namesakes, requesters, lone, untitled occurrences
-
-	full     int         // the rows with fullRowCellsMin values or more
-	lastLine int         // of the previous row
-	below    occurrences // the lone values that end a sheet after an empty row, which are no records
-	pivot    int         // the line at which a pivot table begins below the records, or 0
-}
-
-// pivotHeading matches the headings that Excel gives to a pivot table.
-var pivotHeading = regexp.MustCompile(`^(Row Labels|Zeilenbeschriftungen|(Count|Sum|Average|Max\.?|Min\.?) of .+|(Anzahl|Summe) von .+)$`)
-
-// isInPivot reports whether a row belongs to a pivot table that follows a sheet's records after an empty row.
-func (t *Table) isInPivot(row tabular.Row) bool {
-	s := &t.strays
-	if s.pivot == 0 && t.rows.Sheet != "" && s.full > fewRows && row.Line > s.lastLine+1 {
-		count := func(test func(string) bool) int { return shape.Column(row.Cells).Count(test) }
-		if found := count(pivotHeading.MatchString); found > 0 && 2*found >= count(shape.IsWords) {
-			s.pivot = row.Line
-		}
-	}
-	return s.pivot > 0 && row.Line >= s.pivot
-}
-
-// fullRowCellsMin is the number of values beside which a row with only one stands out.
-const fullRowCellsMin = 3
-
-// findLoneValue counts a row that has only one value.
-func (t *Table) findLoneValue(row tabular.Row) {
-	s, filled := &t.strays, 0
-	for _, cell := range row.Cells {
-		if strings.TrimSpace(cell) != "" {
-			filled++
-		}
-	}
-	switch {
-	case filled > 1:
-		if s.below.count > 0 { // The table continues.
-			s.lone, s.below = occurrences{s.lone.count + s.below.count, cmp.Or(s.lone.line, s.below.line)}, occurrences{}
-		}
-		if filled >= fullRowCellsMin {
-			s.full++
-		}
-	case t.snipe != nil || t.isAnnotationRow(row.Cells):
-		return
-	case s.below.count > 0, t.rows.Sheet != "" && s.lone.count == 0 && s.full > fewRows && row.Line > s.lastLine+1:
-		s.below.addIf(true, row)
-	default:
-		s.lone.addIf(true, row)
-	}
-	s.lastLine = row.Line
-}
-
-// findStrays counts a row among the strays that it belongs to.
-func (s *surveyor) findStrays(row tabular.Row) {
-	t := s.table
-	t.findLoneValue(row)
-	t.strays.hidden.addIf(row.Hidden, row)
-	t.strays.swallowing.addIf(slices.ContainsFunc(row.Cells, t.holdsRow), row)
-	t.strays.headings.addIf(t.beginsOtherTable(row.Cells), row)
-	if t.kind.Name == identity.Person && t.snipe == nil {
-		name := normaliseName(t.explicitTitle(row.Cells))
-		t.strays.namesakes.addIf(name != "" && s.names[name], row)
-		s.names[name] = true
-	}
-	if slices.Contains(t.targets, t.kind.Title) && t.snipe == nil && t.explicitTitle(row.Cells) == "" && !t.isAnnotationRow(row.Cells) {
-		t.strays.untitled.addIf(t.impliedTitle(row.Cells) != "", row)
-	}
-	if row.Displayed != nil && t.explicitTitle(row.Cells) == "" && t.rows.HasOnlyFormulas(row) {
-		t.recordRows--
-	}
-	if t.hasField(trait.FieldCaller) {
-		if who := t.requesterOf(row.Cells); who.name != "" && who.address != "" {
-			name, address := normaliseName(who.name), strings.ToLower(who.address)
-			s.partners[name], s.partners[address] = cmp.Or(s.partners[name], address), cmp.Or(s.partners[address], name)
-			t.strays.requesters.addIf(name != address && (s.partners[name] != address || s.partners[address] != name), row)
 		}
 	}
 }
@@ -149,6 +65,22 @@ func (t *Table) beginsOtherTable(cells []string) bool {
 	return known >= knownMin && known >= 2*unknown && moved > 0
 }
 
+// strayRows are the rows that can be read, but may not be one record each.
+type strayRows struct{ hidden, swallowing, headings, untitled occurrences }
+
+// findStrays counts a row among the strays that it belongs to.
+func (t *Table) findStrays(row tabular.Row) {
+	t.strays.hidden.addIf(row.Hidden, row)
+	t.strays.swallowing.addIf(slices.ContainsFunc(row.Cells, t.holdsRow), row)
+	t.strays.headings.addIf(t.beginsOtherTable(row.Cells), row)
+	if t.snipe == nil && t.explicitTitle(row.Cells) == "" && !t.isAnnotationRow(row.Cells) {
+		t.strays.untitled.addIf(slices.Contains(t.targets, t.kind.Title) && t.impliedTitle(row.Cells) != "", row)
+		if row.Displayed != nil && t.rows.HasOnlyFormulas(row) {
+			t.recordRows--
+		}
+	}
+}
+
 func (s strayRows) describe() (texts []i18n.Text) {
 	if o := s.hidden; o.count > 0 {
 		texts = append(texts, i18n.T(
@@ -171,37 +103,10 @@ func (s strayRows) describe() (texts []i18n.Text) {
 			"line", strconv.Itoa(o.line),
 		))
 	}
-	if s.pivot > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedPivot", "Line {{.line}} seems to begin a pivot table, so it and all later lines are skipped.",
-			"line", strconv.Itoa(s.pivot),
-		))
-	}
-	if o := s.lone; o.count > 0 && s.full > o.count {
-		texts = append(texts, i18n.T(
-			"exchange.assumedLoneValues",
-			"Some rows have only one value ({{.count}}, the first in line {{.line}}). If they are not records, delete them.",
-			"count", o.count, "line", strconv.Itoa(o.line),
-		))
-	}
 	if o := s.untitled; o.count > 0 {
 		texts = append(texts, i18n.T(
 			"exchange.assumedTitles",
 			"Rows without a name or title are named after their other values ({{.count}}, the first in line {{.line}}). If they are not records, delete them.",
-			"count", o.count, "line", strconv.Itoa(o.line),
-		))
-	}
-	if o := s.namesakes; o.count > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedNamesakes",
-			"Some rows repeat the name of an earlier one ({{.count}}, the first in line {{.line}}). If their other values differ, they may become separate people.",
-			"count", o.count, "line", strconv.Itoa(o.line),
-		))
-	}
-	if o := s.requesters; o.count > 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedRequesters",
-			"Some requesters have several email addresses, or share one ({{.count}}, the first in line {{.line}}). Check the new people for duplicates.",
 			"count", o.count, "line", strconv.Itoa(o.line),
 		))
 	}

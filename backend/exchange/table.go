@@ -8,13 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/exchange/dates"
 	"holdfast/backend/exchange/snipeit"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
@@ -42,18 +40,18 @@ type TableOptions struct {
 	Initial       func(kind string) string
 	Zone          *time.Location // for times without a zone; nil means UTC
 	Columns       []string       // the headings, if the table was opened before
-	SavedMapping  bool           // the mapping was saved for an earlier table with the same headings
-	IsRemembered  bool           // the same, even if the user has named the kind
-	Outdated      bool           // that mapping was saved by a release that did not ask for the kind
 	Now           time.Time
 	Currencies    money.Currencies
 	FileName      string
 	SetsAnyStatus bool        // the importing person needs no approval for the status of a new record
 	Locale        i18n.Locale // of the notes that the import writes
-	// Corrected holds the fields that the user chose for some columns while those of the others are still to be suggested.
-	Corrected map[string]string
-	// Proposes assumes the likeliest encoding, separator, sheet, kind and fields, so that the user can confirm them all at once.
-	Proposes bool
+
+	IsSaved  bool // the mapping was saved for an earlier table with the same headings
+	HasKind  bool // the user has named the kind for this table
+	HasNoKey bool // the user has said that no column identifies the rows
+	// Chosen holds the fields that the user has chosen for some columns. They outrank the mapping and the suggestions.
+	Chosen      map[string]string
+	TitleColumn string // the answer to QuestionTitle
 	// Survey is the result of an earlier read of the same file with the same mapping. If it is nil, ReadTable scans all rows first.
 	Survey    *Survey
 	OnScanned func(rows int) // receives the number of rows scanned so far; may be nil
@@ -116,7 +114,6 @@ type Table struct {
 	marks   map[int]tabular.Mark // see findMarks
 	misfits []string             // for each column, the warning that applies to all its cells, or ""
 	parts   []vocabulary.Part    // the part of a person that each column would hold
-	units   map[int]columnUnit   // by column
 
 	amountHeadings map[int]string             // cache of amountHeading by column
 	periods        map[string]contract.Period // cache of pricePeriod by heading
@@ -129,10 +126,7 @@ type Table struct {
 
 	above            map[record.ID]record.ID // the manager or parent that a row has given its record
 	headingsChecksum string                  // cache of checksumFactName
-	impliedClass     string                  // see findImpliedClass
-	hasSystemClasses bool                    // see classifiesBySystem
 
-	landmarks          []landmark
 	objectColumn       int  // see isOtherObject; or -1
 	loginsAreAddresses bool // see lacksAddresses
 	mixesNumbers       bool // see isNumberedByKind
@@ -144,8 +138,8 @@ type Table struct {
 	lastKey struct{ cell, number string } // cache of sourceNumber, which each row needs many times
 
 	numbering   vocabulary.Numbering
-	hasProposal bool // see propose
-	isDetected  bool // the mapping was neither supplied nor saved
+	preset      vocabulary.Preset
+	isSuggested bool // the fields were neither supplied nor saved
 
 	rowCounts rowCounts
 	copy      int // see copyNumber; of the current row
@@ -162,57 +156,11 @@ type Table struct {
 	Survey
 }
 
-// Survey holds what a first pass over all rows found out.
-type Survey struct {
-	Rows         int // number of rows in the table
-	fileOptions  tabular.Options
-	layout       Layout // samples, words and questions; no mapping
-	people       peopleIndex
-	subjects     subjectIndex
-	dateOrders   []dates.Order // the date order of each column
-	zone         *time.Location
-	hasParents   bool            // some assets are checked out to others
-	rowsByNumber map[string]int  // see countNumber
-	standIns     map[nameKey]int // see countStandIn
-	otherStates  []choiceWord    // the statuses in rows of other kinds than the table's
-
-	ratings          map[string]*ratingColumn // by field; see findRatingScales
-	asksAboutRatings bool
-
-	filledRows    []int  // by column, the rows that have a value
-	recordRows    int    // the rows that are neither unreadable nor notes
-	hasUnusedText []bool // by column; its short cells are then reported too, so that the count is that of the rows which lose a value
-
-	guardedColumns []int                 // see tabular.Table.Apostrophes
-	plainAmounts   int                   // the rows whose amounts name no currency
-	namedCurrency  string                // the first that a row names, apart from the base currency
-	laterRows      map[string][][]string // see collectRepetition
-
-	termlessRenewals int    // see lacksRenewalTerm
-	generatedTitle   string // the first one, if no column has titles
-
-	decimalMarks map[int]int // by column; see countDecimalMark
-
-	commaNames    commaNames
-	seatGroups    map[string]seatGroup
-	installed     map[string]installations // by device
-	listsPrograms bool                     // some device has several rows in installed
-	outdated      map[int]bool             // by position; see findOutdatedRows
-
-	strays     strayRows
-	swapped    swappedDates
-	blockLines []int // the first line of each merged block
-	gaps       timeGaps
-
-	categories map[string]string // see followStatusCategories
-	emptyWords []string          // see collectEmptyWords
-}
-
-// ReadTable opens a table whose rows become records, detecting the kind and suggesting the column mapping where they are missing. It scans
-// the rows in advance for their layout, unless options supplies a survey, and for references between them. It returns early if the user
-// must answer a question, and the rows must then not be read.
+// ReadTable opens a table whose rows become records, and completes the mapping with suggestions. It scans all rows in advance, unless
+// options supplies a survey. The items may be read if CanReadRows, but must not be stored while a question is open.
 func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue, options TableOptions) (*Table, error) {
-	if err := checkRatingsAnswer(mapping.Ratings); err != nil {
+	mapping.Ratings, mapping.AssumedRatings, mapping.Unconfirmed = cmp.Or(mapping.Ratings, mapping.AssumedRatings), "", false
+	if err := mapping.checkAnswers(); err != nil {
 		return nil, err
 	}
 	if options.Zone == nil {
@@ -229,7 +177,6 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		traitsByKey:     map[nameKey]string{},
 		shares:          map[lineage]share{},
 		models:          map[string]modelValues{},
-		units:           map[int]columnUnit{},
 		amountHeadings:  map[int]string{},
 		periods:         map[string]contract.Period{},
 		choiceCache:     map[choiceWord]choiceResult{},
@@ -239,28 +186,22 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	if options.Survey != nil {
 		t.fileOptions = options.Survey.fileOptions
 	}
-	if err := t.open(from); err != nil || t.HasOpenQuestions() {
+	if err := t.openFirst(from); err != nil {
 		return t, err
 	}
-	t.Tool = vocabulary.Tool(t.Headings)
+	t.Tool, t.preset = vocabulary.Tool(t.Headings), vocabulary.PresetOf(t.Headings)
 	t.matching.maySwapNames = t.Tool == vocabulary.GLPI
 	t.numbering = vocabulary.NumberingOf(t.Tool, t.Headings)
 	t.peek()
-	if options.Outdated {
-		t.upgradeMapping()
-	}
-	if t.marks = t.findMarks(); options.IsRemembered { // What held for an earlier file's comments need not hold for these.
-		t.keepCommentsInternal()
-	}
+	t.marks = t.findMarks()
 	if err := t.detectSnipeIT(); err != nil {
 		return t, err
 	}
-	if t.snipe == nil && (t.Mapping.Kind == "" || options.SavedMapping) {
-		if t.detectKind(); t.HasOpenQuestions() {
-			return t, nil
-		}
+	if t.snipe == nil && (t.Mapping.Kind == "" || options.IsSaved && !options.HasKind) {
+		t.chooseKind()
 	}
 	if err := t.mapColumns(kinds); err != nil {
+		t.sampleFirstRows()
 		return t, err
 	}
 	var err error
@@ -269,8 +210,11 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	}
 	firstRows := t.sample.ahead // The survey consumes them.
 	err = t.ensureSurvey(options.Survey)
-	if t.Assumptions = t.listAssumptions(); err != nil || t.HasOpenQuestions() {
+	if err != nil {
 		return t, err
+	}
+	if t.Assumptions = t.listAssumptions(); !t.CanReadRows() {
+		return t, nil
 	}
 	if t.isRevision, err = t.revisesList(firstRows); err != nil {
 		return t, err
@@ -292,39 +236,8 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	return t, t.open(from)
 }
 
-// open reads the file from its start up to the headings, and stores the row reader, headings and file options in t. It adds a question
-// if the encoding, separator or sheet is ambiguous.
-func (t *Table) open(from io.ReadSeeker) error {
-	headerLine := t.Mapping.HeaderLine()
-	rows, err := tabular.Open(from, tabular.Options{
-		Encoding:  cmp.Or(t.Mapping.Encoding, t.fileOptions.Encoding),
-		Separator: cmp.Or(t.Mapping.Separator, t.fileOptions.Separator),
-		Sheet:     cmp.Or(t.Mapping.Sheet, t.fileOptions.Sheet),
-		Columns:   t.FileHeadings(),
-
-		HeaderLine:         headerLine,
-		LiteralApostrophes: t.fileOptions.LiteralApostrophes,
-	})
-	if err != nil {
-		return err
-	}
-	if question := rows.Question; question != nil {
-		if answer := t.askAboutFile(from, question); answer != "" && t.Mapping.SetAnswer(question.About, answer) {
-			return t.open(from)
-		}
-	}
-	if t.chooseHeadings(rows); t.Mapping.HeaderLine() != headerLine {
-		return t.open(from)
-	}
-	t.supplyHeadings(rows)
-	t.rows, t.Headings, t.fileOptions = rows, rows.Headings, rows.Options
-	t.applyNumberedHeadings()
-	t.sample.ahead, t.sample.failure, t.position = nil, nil, 0
-	return nil
-}
-
 // mapColumns stores in t which field each column goes into and which is the key column, suggesting a mapping if there is none. It returns
-// an error for an unknown or non-importable kind or field, or if no column can identify a record.
+// an error for an unknown or non-importable kind, field or choice.
 func (t *Table) mapColumns(kinds record.Catalogue) error {
 	english := t.Headings
 	if t.snipe != nil {
@@ -346,27 +259,13 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	}
 	t.kind, t.defaultKind, t.identifying = kind, kind, identifyingFields(kind)
 	t.numberRepeatedHeadings(kind)
-	if t.isDetected = t.Mapping.Fields == nil; t.isDetected {
-		suggested := t.guessColumns(kind)
-		suggested.settle()
-		suggested.preferRecipient()
-		suggested.applyCorrections(t.options.Corrected, t.mayCompleteName)
-		t.Mapping.Fields, t.Mapping.Unconfirmed = suggested.Fields, true
-		if t.Mapping.Key == "" {
-			t.Mapping.Key = suggested.Key
-		}
-		t.mapRest()
-	} else if t.options.SavedMapping && t.snipe == nil {
-		t.unmapRowNumbers()
+	t.preset = t.preset.For(kind.Name)
+	if err := t.checkWords(); err != nil {
+		return err
 	}
-	t.withdrawReplacedColumns()
-	t.askAboutColumns()
-	if t.isDetected {
-		t.keepCommentsInternal()
-	}
-	t.proposeColumns()
-	clear(t.choiceCache) // The guesses were made before the kind was known.
-	if t.Mapping.State == "" && t.listsRunningDevices() {
+	t.settleColumns()
+	t.askAboutTitle()
+	if t.Mapping.State == "" && t.preset.ListsDevices {
 		t.Mapping.State, _ = t.choiceKey(asset.FieldStatus, asset.InUse)
 	}
 	if t.Mapping.State == "" && t.options.Initial != nil {
@@ -385,17 +284,11 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 		}
 	}
 	t.Mapping.mapAddressToRequester()
-	t.keyColumn, t.order = -1, nil
-	t.targets = make([]string, len(t.Headings))
-	for i, heading := range t.Headings {
-		t.targets[i] = t.FieldOf(heading)
-		t.order = append(t.order, i)
-		t.parts = append(t.parts, t.partOf(i))
-		if t.keyColumn < 0 && heading != "" && vocabulary.Normalise(heading) == vocabulary.Normalise(t.Mapping.Key) {
-			t.keyColumn = i
-		}
+	t.findTargets()
+	for i := range t.Headings {
+		t.order, t.parts = append(t.order, i), append(t.parts, t.partInMapping(i))
 	}
-	t.mapClockColumns(t.isDetected)
+	t.mapClockColumns()
 	t.priceByAnnualCost()
 	t.noteUnusedColumns()
 	t.notePeopleColumns()
@@ -406,29 +299,23 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.findPlaces()
 	t.findTimeColumns()
 	t.findLabelColumns()
-	t.findLandmarks()
 	t.objectColumn = slices.IndexFunc(t.Headings, objectTypeHeading.MatchString)
 	t.loginsAreAddresses, t.mixesNumbers = t.lacksAddresses(), t.isNumberedByKind()
-	t.accountColumns, t.idColumns, t.impliedClass = t.findAccountColumns(), t.findIDColumns(), t.findImpliedClass()
-	t.subject, t.sharesNumbers, t.hasSystemClasses = t.findSubjectColumns(), t.mayShareNumbers(), t.classifiesBySystem()
-	if t.options.Proposes && t.snipe == nil {
-		t.Mapping.NamesByValues = !t.canIdentifyRecords()
-	}
-	if !t.canIdentifyRecords() && !t.Mapping.NamesByValues && !t.snipe.listsCheckouts() {
-		t.sampleFirstRows()
-		return fault.New(
-			fault.Invalid, OpMapTitle,
-			i18n.T(
-				"exchange.titleUnmapped", "No column is mapped to the field “{{.field}}”. Map one of these columns to it: {{.columns}}.",
-				"field", titleLabel(kind), "columns", strings.Join(t.Headings, ", "),
-			),
-		)
-	}
+	t.accountColumns, t.idColumns = t.findAccountColumns(), t.findIDColumns()
+	t.subject, t.sharesNumbers = t.findSubjectColumns(), t.mayShareNumbers()
 	return nil
 }
 
-// OpMapTitle is the operation by which the command recognises the fault for a table in which no column is mapped to the title.
-const OpMapTitle = "exchange.MapTitle"
+// findTargets notes the field of each column, and which one is the key.
+func (t *Table) findTargets() {
+	t.keyColumn, t.targets = -1, make([]string, len(t.Headings))
+	for i, heading := range t.Headings {
+		t.targets[i] = t.FieldOf(heading)
+		if t.keyColumn < 0 && heading != "" && vocabulary.Normalise(heading) == vocabulary.Normalise(t.Mapping.Key) {
+			t.keyColumn = i
+		}
+	}
+}
 
 // Next returns the next item, or io.EOF. Records that a row refers to are returned before the row's own record.
 func (t *Table) Next() (Item, error) {
@@ -479,8 +366,7 @@ func (t *Table) cellOf(cells []string, target string) string {
 
 // columnPrecedence returns 1 for a column that outranks others mapped to the same field, -1 for a fallback column, and otherwise 0.
 func (t *Table) columnPrecedence(headings []string, column int) int {
-	if vocabulary.IsPreferred(headings[column]) || t.checkout.found && column == t.checkout.holderType ||
-		t.targets[column] == trait.FieldCaller && namesRecipient(headings[column]) {
+	if vocabulary.IsPreferred(headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
 	}
 	if vocabulary.IsFallback(t.kind.Name, headings[column]) || t.snipe != nil && headings[column] == "purchase order" {

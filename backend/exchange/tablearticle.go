@@ -5,21 +5,22 @@ import (
 	"strings"
 	"unicode"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/knowledge"
 )
 
 // isArticleText reports whether a field is the text of an article, which takes any number of columns, such as a symptom and a solution.
-func (t *Table) isArticleText(field string) bool {
-	return t.kind.Name == knowledge.Article && field == knowledge.FieldBody
+func isArticleText(kind *record.Kind, field string) bool {
+	return kind.Name == knowledge.Article && field == knowledge.FieldBody
 }
 
 // articleText returns the Markdown of the row's different texts. If there are several, each follows its column's heading.
 func (t *Table) articleText(cells []string) string {
 	var texts, sections []string
 	for i, target := range t.targets {
-		if text := t.toMarkdown(strings.TrimSpace(cells[i])); t.isArticleText(target) && text != "" && !slices.Contains(texts, text) {
+		if text := t.toMarkdown(strings.TrimSpace(cells[i])); isArticleText(t.kind, target) && text != "" && !slices.Contains(texts, text) {
 			texts = append(texts, text)
 			sections = append(sections, "## "+markdown.Escape(sectionHeading(t.Headings[i]))+"\n\n"+text)
 		}
@@ -37,15 +38,4 @@ func sectionHeading(heading string) string {
 		return heading
 	}
 	return string(unicode.ToUpper(words[0])) + string(words[1:])
-}
-
-// proposeArticleTexts adds the further columns of prose to likely, because an article has no other place for them.
-func (t *Table) proposeArticleTexts(likely map[int]string, columns []int) {
-	for _, i := range columns {
-		values := t.sample.columns[i]
-		if t.kind.Name == knowledge.Article && likely[i] == "" && 2*values.Count(isLongText) >= len(values) &&
-			!strings.Contains(vocabulary.Joined(t.Headings[i]), "internal") {
-			likely[i] = knowledge.FieldBody
-		}
-	}
 }

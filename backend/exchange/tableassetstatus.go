@@ -1,12 +1,9 @@
 package exchange
 
 import (
-	"regexp"
 	"slices"
 
 	"holdfast/backend/engine/record"
-	"holdfast/backend/exchange/shape"
-	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 )
 
@@ -56,27 +53,4 @@ func (b *rowBuilder) alignStatusAndUser() {
 		// the same list still names the user from whom it checked the asset in
 		item.Mutations = slices.Delete(item.Mutations, user, user+1)
 	}
-}
-
-var (
-	lastContactHeading = regexp.MustCompile(`last(seen|report|contact|boot|sync|check(in|ed)|log[oi]n|signin|communicat|heartbeat|activ|online|connect)`)
-	// operationHeading matches the joined headings that say nothing about a device on a shelf.
-	operationHeading = regexp.MustCompile(`^(business|asset|system)?` +
-		`(criticality|environment|ambiente|entorno|environnement|umgebung|dataclassification|uptime|rto|tier)$`)
-)
-
-// listsRunningDevices reports whether a table without statuses says when each of its assets was last online, or what role
-// it has in operations.
-func (t *Table) listsRunningDevices() bool {
-	if t.kind.Name != asset.Asset || !t.isFreeForm(t.kind) || (kindFit{fields: t.Mapping.Fields}).mapsAnyOf(asset.FieldStatus) {
-		return false
-	}
-	for i, heading := range t.Headings {
-		joined, values := vocabulary.Joined(heading), t.sample.columns[i]
-		if lastContactHeading.MatchString(joined) && 2*(values.Count(shape.IsDate)+values.Count(isDigits)) > len(t.sample.ahead) ||
-			operationHeading.MatchString(joined) && 2*len(values) > len(t.sample.ahead) {
-			return true
-		}
-	}
-	return false
 }

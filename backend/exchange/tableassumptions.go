@@ -25,20 +25,13 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 		return nil
 	}
 	texts = slices.Concat(
-		t.describeShiftedTable(), t.rows.Remarks, t.rows.DescribeOmissions(), t.describeGuessedValues(), t.describeOtherStates(),
+		t.rows.Remarks, t.rows.DescribeOmissions(), t.describeGuessedValues(), t.describeOtherStates(),
 		t.describeTimes(), t.strays.describe(), t.describeUnsignedComments(), t.describeCommaNames(), t.describeImpliedClass(),
-		t.describeIDColumns(), t.describeBareNotice(), t.describeGuards(), t.describeAssumedCurrency(), t.describeBlocks(),
+		t.describeIDColumns(), t.describeGuards(), t.describeAssumedCurrency(), t.describeBlocks(),
 	)
 	if len(t.emptyWords) > 0 {
 		texts = append(texts, i18n.T(
 			"exchange.assumedPlaceholders", "These values count as empty: {{.values}}.", "values", strings.Join(t.emptyWords, ", "),
-		))
-	}
-	if column := t.outcomeColumn(); column >= 0 {
-		texts = append(texts, i18n.T(
-			"exchange.assumedOutcome",
-			"The column “{{.column}}” decides whether a finished change was cancelled, and supplies its closure code where it names a result.",
-			"column", t.Headings[column],
 		))
 	}
 	for _, name := range maintainedFields[t.kind.Name] {
@@ -124,7 +117,6 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 			"column", heading, "count", empty, "kind", i18n.Term(t.kind.Label),
 		))
 	}
-	texts = append(texts, t.describeAssumedRatings()...)
 	if len(t.laterRows) > 0 {
 		texts = append(texts, i18n.T(
 			"exchange.assumedRepeatedPeople",
@@ -158,16 +150,10 @@ func (t *Table) listAssumptions() (texts []i18n.Text) {
 				"column", heading,
 			))
 		case target == trait.FieldNotes && slices.Index(t.Headings, heading) == i && t.hasUnknownReaders(heading) &&
-			fieldForHeading(t.kind, heading, t.Tool) == trait.FieldReplies:
+			fieldForHeading(t.kind, heading) == trait.FieldReplies:
 			texts = append(texts, i18n.T(
 				"exchange.assumedNotes",
 				"The comments in the column “{{.column}}” become internal notes. If requesters may read them all, map it to the replies.",
-				"column", heading,
-			))
-		case t.hasField(trait.FieldCaller) && t.Tool == "" && isRequestersDepartment(target, heading):
-			texts = append(texts, i18n.T(
-				"exchange.assumedTeam",
-				"The column “{{.column}}” is read as the assigned team. If it is the requester’s department, map it to the additional details.",
 				"column", heading,
 			))
 		}

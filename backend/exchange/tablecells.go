@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/markup"
 	"holdfast/backend/exchange/shape"
-	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/ticket"
 )
@@ -33,11 +32,7 @@ func isFormulaError(cell string) bool {
 func (t *Table) nextRow() (tabular.Row, error) {
 	row, err := t.readBlock()
 	t.position++
-	t.unswapDates(row.Cells)
 	t.warnings, t.teams, t.displayed = nil, nil, row.Displayed
-	if len(row.Cells) > 0 && row.Problem.IsZero() {
-		row.Problem = t.describeShift(row.Cells)
-	}
 	for i, cell := range row.Cells {
 		if isLostValue(cell) {
 			if t.targets[i] != "" {
@@ -58,7 +53,7 @@ func (t *Table) nextRow() (tabular.Row, error) {
 			row.Cells[i] = ""
 			continue
 		}
-		if field.Rule == record.RuleState && vocabulary.IsEmptyName(cell) && t.holdsFlags(i) || cell == "NA" && t.takesNoNA(field, i) {
+		if cell == "NA" && t.takesNoNA(field, i) {
 			row.Cells[i] = ""
 			continue
 		}

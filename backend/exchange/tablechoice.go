@@ -40,9 +40,7 @@ func (t *Table) choiceKey(field, word string) (key string, known bool) {
 	found, cached := t.choiceCache[of]
 	if !cached {
 		found.key, found.known = t.lookUpChoiceKey(field, word)
-		if !found.known && t.snipe == nil {
-			found = t.readPhrase(field, word)
-		} else if field == asset.FieldClass || field == asset.FieldStatus {
+		if field == asset.FieldClass || field == asset.FieldStatus {
 			found.isLoose = t.isApproximated(field, word, found.key)
 		}
 		if len(t.choiceCache) < choiceCacheMax {
@@ -65,7 +63,7 @@ func (t *Table) isApproximated(field, word, key string) bool {
 
 // hasPriorityAboveMajor reports whether the table has the words of a scale such as Jira's, on which "Major" is not the highest.
 func (t *Table) hasPriorityAboveMajor() bool {
-	return slices.ContainsFunc(t.valuesOf(kindFit{fields: t.Mapping.Fields}, trait.FieldPriority), func(word string) bool {
+	return slices.ContainsFunc(t.valuesOf(t.Mapping.Fields, trait.FieldPriority), func(word string) bool {
 		return aboveMajor.MatchString(word)
 	})
 }
@@ -74,15 +72,6 @@ var (
 	majorWord  = regexp.MustCompile(`(?i)^(major|majeure?)$`)
 	aboveMajor = regexp.MustCompile(`(?i)^(critical|blocker|critique|bloquante?)$`)
 )
-
-// readPhrase looks for a choice among the words of a cell.
-func (t *Table) readPhrase(field, phrase string) choiceResult {
-	key := vocabulary.ReadPhrase(field, phrase, func(words string) string {
-		key, _ := t.lookUpChoiceKey(field, words)
-		return key
-	})
-	return choiceResult{key, key != "", key != ""}
-}
 
 // choiceKeyForKind returns the key of the choice that a cell's word names, in a field of another kind than the table's.
 func (t *Table) choiceKeyForKind(kind *record.Kind, field, word string) (key string, known bool) {
@@ -95,13 +84,12 @@ func (t *Table) choiceKeyForKind(kind *record.Kind, field, word string) (key str
 // the configured choices, and those over built-in synonyms. A category path falls back to its first part, and a blank word is known and has
 // the empty key.
 func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
-	if key, isMapped := t.Mapping.Words[field][word]; isMapped { // Words such as "!" and "!!" are equal once normalised.
+	if key, isMapped := t.mappedWord(field, word); isMapped {
 		return t.equivalentState(field, key, word), true
 	}
-	for mapped, key := range t.Mapping.Words[field] {
-		if plain := vocabulary.Normalise(mapped); plain != "" && plain == vocabulary.Normalise(word) {
-			return t.equivalentState(field, key, word), true
-		}
+	if definition, _ := t.kind.Field(field); definition.Type == record.TypeFlag {
+		key = flagKey(field, t.headingOf(field), word)
+		return key, key != "" || isBlank(word) || vocabulary.IsNoValue(word)
 	}
 	word = withoutZeroDecimal(word)
 	if step, isRating := t.ratingStep(field, word); isRating {
@@ -113,7 +101,7 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 		return key, key != "" || isBlank(word)
 	}
 	if field == t.stateField() {
-		word = t.statusOfFlag(cmp.Or(t.categories[word], word))
+		word = cmp.Or(t.categories[word], word)
 		if t.hasField(trait.FieldCaller) {
 			word = cmp.Or(t.numbering.States[word], word)
 		}
@@ -150,9 +138,6 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 	if whole, _, below := strings.Cut(word, categorySeparator); below && field == ticket.FieldCategory {
 		return t.choiceKey(field, whole)
 	}
-	if field == asset.FieldClass && vocabulary.IsKVM(word) && t.isFreeForm(t.kind) {
-		return "", false
-	}
 	for _, key := range vocabulary.CandidateKeys(field, vocabulary.WithoutRank(word)) {
 		if found := t.options.Choice(t.kind.Name, field, key); found != "" {
 			return found, true
@@ -163,6 +148,19 @@ func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
 	}
 	return "", isBlank(word) || field != t.stateField() && vocabulary.IsNoValue(word) ||
 		field == ticket.FieldCategory && vocabulary.IsEmptyName(word)
+}
+
+// mappedWord returns the choice that the mapping gives a word in any letter case, and reports whether it has the word.
+func (t *Table) mappedWord(field, word string) (key string, isMapped bool) {
+	if key, isMapped = t.Mapping.Words[field][word]; isMapped { // Words such as "!" and "!!" are equal once normalised.
+		return key, true
+	}
+	for mapped, key := range t.Mapping.Words[field] {
+		if plain := vocabulary.Normalise(mapped); plain != "" && plain == vocabulary.Normalise(word) {
+			return key, true
+		}
+	}
+	return "", false
 }
 
 // withoutZeroDecimal returns a code such as 3 that a data frame wrote as 3.0, and any other word unchanged.

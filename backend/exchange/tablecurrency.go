@@ -42,14 +42,7 @@ const commonCodes = `usd|eur|gbp|inr|chf|aed|sar|cad|aud|nzd|sgd|hkd|zar|brl|mxn
 
 var lowerCaseCode = regexp.MustCompile(`(?i)(?:^|[\W_]|cost|price|value|amount|spend|fees?)(?:` + commonCodes + `)(?:$|[\W_])`)
 
-// withoutCurrency returns a heading without the currency code at its end, as in "Costo_COP".
-func withoutCurrency(heading string) string {
-	heading = strings.TrimSpace(lowerCaseCode.ReplaceAllStringFunc(heading, asCode))
-	if at := strings.LastIndexAny(heading, " _-"); at > 0 && money.IsCode(heading[at+1:]) {
-		return heading[:at]
-	}
-	return heading
-}
+var commonCode = regexp.MustCompile(`^(?:` + commonCodes + `)$`)
 
 // asCode turns a match of lowerCaseCode into a separate code in capitals.
 func asCode(match string) string {
@@ -60,7 +53,6 @@ func asCode(match string) string {
 // currencyEvidence is what a row says about its currency.
 type currencyEvidence struct {
 	possible []string // the most common first; none if the row names no currency
-	column   int      // where it names them
 	sample   string
 	dissent  []int // the columns that name another currency
 
@@ -80,7 +72,7 @@ func (t *Table) currencyEvidence(cells []string) (e currencyEvidence) {
 			if len(meanings) == 0 {
 				e.dissent = append(e.dissent, column)
 			} else {
-				e.possible, e.column, e.sample = meanings, column, text
+				e.possible, e.sample = meanings, text
 			}
 		}
 	}
@@ -114,17 +106,18 @@ func (t *Table) currencyEvidence(cells []string) (e currencyEvidence) {
 	return e
 }
 
-// amountHeading returns a column's heading with its currency codes in capitals. Every row asks for it, so it is cached.
+// amountHeading returns a column's chosen currency, or else its heading with the currency codes in capitals. Every row asks for it.
 func (t *Table) amountHeading(column int) string {
 	if _, isCached := t.amountHeadings[column]; !isCached {
-		t.amountHeadings[column] = lowerCaseCode.ReplaceAllStringFunc(t.Headings[column], asCode)
+		plain, _ := splitAmountHeading(t.Headings[column])
+		t.amountHeadings[column] = cmp.Or(t.formatOf(column).Currency, lowerCaseCode.ReplaceAllStringFunc(plain, asCode))
 	}
 	return t.amountHeadings[column]
 }
 
 // countCurrency notes for describeAssumedCurrency whether a row's amounts name a currency.
 func (t *Table) countCurrency(evidence currencyEvidence) {
-	if code, _ := t.chosenCurrency(evidence.possible); code == "" && evidence.hasAmounts {
+	if code := t.chosenCurrency(evidence.possible); code == "" && evidence.hasAmounts {
 		t.plainAmounts++
 	} else if code != t.options.Currencies.Base && money.IsCode(code) {
 		t.namedCurrency = cmp.Or(t.namedCurrency, code)
@@ -135,10 +128,11 @@ func (t *Table) countCurrency(evidence currencyEvidence) {
 // because spreadsheets show their default currency format with a dollar sign.
 func (t *Table) askAboutCurrency(evidence currencyEvidence) {
 	possible, sample := evidence.possible, evidence.sample
-	if len(possible) < 2 || slices.ContainsFunc(t.Questions, func(q Question) bool { return q.About == symbolQuestions[possible[0]] }) {
+	if len(possible) < 2 || t.hasAsked(symbolQuestions[possible[0]]) {
 		return
 	}
-	answer, _ := t.chosenCurrency(possible)
+	about, answer := symbolQuestions[possible[0]], t.chosenCurrency(possible)
+	isBase := answer == t.options.Currencies.Base
 	for _, code := range []string{t.options.Currencies.Base, answer} {
 		if code != "" && !slices.Contains(possible, code) {
 			possible = append(possible, code)
@@ -148,31 +142,32 @@ func (t *Table) askAboutCurrency(evidence currencyEvidence) {
 	for _, code := range possible {
 		choices = append(choices, QuestionChoice{code, i18n.Verbatim(truncateSample(sample))})
 	}
-	t.addQuestion(symbolQuestions[possible[0]], answer, choices...)
+	if isBase {
+		t.addQuestion(about, answer, choices...)
+	} else {
+		t.ask(about, answer, choices...)
+	}
 }
 
 // chosenCurrency returns the only possible currency, or "" if there is none. Of several it takes the answer about their symbol, or else
-// the base currency, or else guesses the most common.
-func (t *Table) chosenCurrency(possible []string) (code string, isGuess bool) {
+// the base currency, or else the most common.
+func (t *Table) chosenCurrency(possible []string) string {
 	if len(possible) < 2 {
-		return cmp.Or(possible...), false
+		return cmp.Or(possible...)
 	}
 	if answer := money.Code(*t.Mapping.answerTo(symbolQuestions[possible[0]])); money.IsCode(answer) {
-		return answer, false
+		return answer
 	}
 	if base := t.options.Currencies.Base; slices.Contains(possible, base) {
-		return base, false
+		return base
 	}
-	return possible[0], true
+	return possible[0]
 }
 
-// rowCurrency returns the currency that a row most likely names, or "". A doubt is a warning, because scripts rely on the row's import.
+// rowCurrency returns the currency that a row names, or "", and warns of amounts that name another.
 func (t *Table) rowCurrency(cells []string) string {
 	evidence := t.currencyEvidence(cells)
-	code, isGuess := t.chosenCurrency(evidence.possible)
-	if isGuess {
-		t.addWarning(Warning{Cause: WarnGuessedCurrency, Currency: code}, evidence.column, evidence.sample)
-	}
+	code := t.chosenCurrency(evidence.possible)
 	for _, column := range evidence.dissent {
 		t.addWarning(Warning{Cause: WarnMixedCurrencies, Currency: code}, column, cells[column])
 	}

@@ -89,7 +89,7 @@ func (t *Table) markKept(column int) {
 
 // isDetailsHeading reports whether a column holds the additional details as Holdfast exports them.
 func (t *Table) isDetailsHeading(heading string) bool {
-	return t.hasField(trait.FieldOtherDetails) && fieldForHeading(t.kind, heading, "") == trait.FieldOtherDetails
+	return t.hasField(trait.FieldOtherDetails) && fieldForHeading(t.kind, heading) == trait.FieldOtherDetails
 }
 
 // isDisplaced reports whether a cell is to be kept although its field does not take it, as when another column takes precedence or no
@@ -98,7 +98,7 @@ func (b *rowBuilder) isDisplaced(column int) bool {
 	if t := b.table; t.snipe == nil {
 		target, word := t.targets[column], strings.TrimSpace(b.cells[column])
 		if !ticket.IsTicket(t.kind.Name) && (target == asset.FieldClass || target == asset.FieldStatus) &&
-			t.isLoose(target, word) || b.notesRating(column) {
+			t.isLoose(target, word) || t.isRescaled(target, word) {
 			return true
 		}
 		if (target == asset.FieldClass || target == change.FieldType) && t.Mapping.Words[target][word] != "" && t.keepsRest() {

@@ -7,7 +7,6 @@ import (
 
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/dates"
-	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 )
 
@@ -27,7 +26,7 @@ func (t *Table) pairClockColumns() {
 		return momentWords.ReplaceAllString(momentWords.ReplaceAllString(vocabulary.Joined(t.Headings[column]), ""), "")
 	}
 	isUnused := func(column int) bool {
-		field, isChosen := t.options.Corrected[t.Headings[column]]
+		field, isChosen := t.chosenField(t.Headings[column])
 		return (t.targets[column] == "" || t.targets[column] == trait.FieldOtherDetails) && (!isChosen || field != "") &&
 			!durationHeading.MatchString(vocabulary.Joined(t.Headings[column]))
 	}
@@ -70,18 +69,12 @@ func (t *Table) holdsTimesOfDay(column int) bool {
 		values.Most(dates.IsDayFraction) && momentWords.MatchString(vocabulary.Joined(t.Headings[column]))
 }
 
-// holdsDates reports whether a column has dates. Only its heading tells a spreadsheet's day numbers from other numbers.
-func (t *Table) holdsDates(column int) bool {
-	values := t.sample.columns[column]
-	return values.Most(shape.IsDate) || values.Most(dates.IsDayNumber) && momentWords.MatchString(vocabulary.Joined(t.Headings[column]))
-}
-
-// mapClockColumns pairs dates and times, and shows in a detected mapping where the times go.
-func (t *Table) mapClockColumns(isDetected bool) {
+// mapClockColumns pairs dates and times, and shows in a suggested mapping where the times go.
+func (t *Table) mapClockColumns() {
 	t.pairClockColumns()
 	for day, clock := range t.clocks {
 		t.targets[clock] = t.targets[day]
-		if heading := t.Headings[clock]; isDetected && countHeadings(t.Headings, heading) == 1 {
+		if heading := t.Headings[clock]; t.isSuggested && countHeadings(t.Headings, heading) == 1 {
 			t.Mapping.Fields[heading] = t.targets[day]
 		}
 	}

@@ -19,8 +19,7 @@ import (
 func (t *Table) skipUnlessData(row tabular.Row) bool {
 	item := Item{Line: row.Line}
 	switch {
-	case t.isAnnotationRow(row.Cells), t.strays.below.count > 0 && row.Line >= t.strays.below.line,
-		t.strays.pivot > 0 && row.Line >= t.strays.pivot:
+	case t.isAnnotationRow(row.Cells):
 		item.Skip = i18n.T("exchange.annotationRow", "The line is a note about the table, not a data row.")
 	case t.snipe != nil && t.snipe.file.IsDeleted(row.Cells):
 		item.Skip = i18n.T("exchange.deletedInSnipeIT", "The record is deleted in Snipe-IT.")

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract/supplier"
 )
@@ -22,7 +23,7 @@ func (t *Table) sourceNumber(cells []string) string {
 	if cell := cells[t.keyColumn]; cell != t.lastKey.cell {
 		t.lastKey.cell, t.lastKey.number = cell, ""
 		if field, _ := t.kind.Field(t.targets[t.keyColumn]); !isBlank(cell) && !t.isPlaceholder(field, cell) {
-			t.lastKey.number = normaliseNumber(cell)
+			t.lastKey.number = t.withoutGrouping(normaliseNumber(cell))
 		}
 	}
 	return t.lastKey.number
@@ -91,4 +92,25 @@ func (t *Table) repairIdentifier(field record.Definition, cell string) (string, 
 // isDigits reports whether a number consists of digits only.
 func isDigits(number string) bool {
 	return number != "" && strings.Trim(number, "0123456789") == ""
+}
+
+// isHoldfastNumber reports whether a number has the form that Holdfast assigns to records of the kind.
+func isHoldfastNumber(kind *record.Kind, number string) bool {
+	prefix, place, found := strings.Cut(number, "-")
+	return found && prefix != "" && prefix == kind.Prefix && isDigits(place[strings.LastIndexByte(place, '-')+1:])
+}
+
+// holdsNumbersOf reports whether a column, which may be -1, has only numbers such as INC0010023 for the kind.
+func (t *Table) holdsNumbersOf(kind string, column int) bool {
+	return column >= 0 && t.sample.columns[column].All(func(number string) bool { return vocabulary.KindOfNumber(number) == kind })
+}
+
+var groupedNumber = regexp.MustCompile(`^[1-9]\d{0,2}([,.'’]\d{3})+$`)
+
+// withoutGrouping returns 1001 for "1,001", unless an earlier import has stored the number as it was written.
+func (t *Table) withoutGrouping(number string) string {
+	if !strings.ContainsAny(number, ",.'’") || !groupedNumber.MatchString(number) || len(t.directory.imported.byNumber[number]) > 0 {
+		return number
+	}
+	return nonDigit.ReplaceAllString(number, "")
 }

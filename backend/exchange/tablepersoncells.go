@@ -82,8 +82,8 @@ func joinName(whole, given, surname string) string {
 }
 
 // holdsPerson reports whether the columns of a field may be the parts of one person, such as a first name, a last name and an address.
-func (t *Table) holdsPerson(field record.Definition) bool {
-	return field.Target == identity.Person || t.kind.Name == identity.Person && field.Name == identity.FieldTitle
+func holdsPerson(kind *record.Kind, field record.Definition) bool {
+	return field.Target == identity.Person || kind.Name == identity.Person && field.Name == identity.FieldTitle
 }
 
 // hasNameParts reports whether a field for people has a column of first or last names, so that its columns describe one person.

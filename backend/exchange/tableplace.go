@@ -33,7 +33,7 @@ func (t *Table) findPlaces() {
 		return
 	}
 	for _, field := range t.kind.Fields {
-		if t.isPlace(field) {
+		if isPlace(t.kind, field) {
 			t.addPlace(place{field: field.Name, isPostal: field.Name == identity.FieldAddress})
 		}
 	}
@@ -43,9 +43,9 @@ func (t *Table) findPlaces() {
 }
 
 // isPlace reports whether several columns for a field are joined as the parts of a location or of an address.
-func (t *Table) isPlace(field record.Definition) bool {
+func isPlace(kind *record.Kind, field record.Definition) bool {
 	return field.Name == identity.FieldAddress || field.Target == identity.Location && field.Name != identity.FieldParentLocation ||
-		t.kind.Name == identity.Location && field.Name == t.kind.Title
+		kind.Name == identity.Location && field.Name == kind.Title
 }
 
 // areOnePart reports whether two headings name the same part of a place, and so cannot both be joined.
@@ -67,9 +67,6 @@ func (t *Table) addPlace(p place) {
 			return
 		}
 		part := vocabulary.PartOfPlace(t.Headings[i], p.isPostal)
-		if !p.isPostal && part.IsVague && vocabulary.IsFrenchRoom(t.Headings[i], t.Headings) {
-			part = vocabulary.PartOfPlace("room", false)
-		}
 		competes := slices.ContainsFunc(p.columns, func(other int) bool {
 			return part.Name != "" && parts[other].Name == part.Name && len(t.sample.columns[other]) > 0
 		})
@@ -84,7 +81,7 @@ func (t *Table) addPlace(p place) {
 			p.labelled = append(p.labelled, i)
 		}
 	}
-	t.orderPlace(&p, parts)
+	slices.SortStableFunc(p.columns, func(a, b int) int { return parts[a].Rank - parts[b].Rank })
 	for n := 1; n < len(p.columns); n++ {
 		if a, b := parts[p.columns[n-1]], parts[p.columns[n]]; a.Rank == b.Rank && a.IsNumber != b.IsNumber {
 			p.attached = append(p.attached, p.columns[n])
@@ -93,80 +90,6 @@ func (t *Table) addPlace(p place) {
 	if len(p.columns) > 1 && (p.field != trait.FieldOtherDetails || parts[p.columns[0]].IsStreet || parts[p.columns[0]].IsNumber) {
 		t.places = append(t.places, p)
 	}
-}
-
-// orderPlace sorts the columns of a place by their headings. Where those do not tell, a column with fewer distinct values is the more
-// general.
-func (t *Table) orderPlace(p *place, parts map[int]vocabulary.PlacePart) {
-	for _, i := range p.columns {
-		if part := parts[i]; part.IsVague {
-			part.Rank = t.rankVaguePart(p, parts, i)
-			parts[i] = part
-		}
-	}
-	slices.SortStableFunc(p.columns, func(a, b int) int { return parts[a].Rank - parts[b].Rank })
-	for n, i := range p.columns {
-		if p.isPostal || parts[i].IsKnown {
-			continue
-		}
-		at := slices.IndexFunc(p.columns[:n], func(other int) bool {
-			isNarrow := !parts[other].IsKnown || parts[other].Name == "room"
-			isNamedAroundRoom := parts[other].Name == "room" && (t.variety(i) == t.variety(other) || i < other) &&
-				!t.sample.columns[i].Many(shape.HasDigit)
-			return (t.variety(i) < t.variety(other) || isNamedAroundRoom) && len(t.sample.columns[i]) >= len(t.sample.columns[other]) &&
-				(isNarrow || t.encloses(i, other))
-		})
-		if at >= 0 {
-			copy(p.columns[at+1:], p.columns[at:n])
-			p.columns[at] = i
-		}
-	}
-}
-
-// variety returns the number of distinct values in the first rows of a column.
-func (t *Table) variety(column int) int { return len(t.sample.columns[column].Distinct()) }
-
-// rankVaguePart ranks a column such as "Location", which may be the site or a place within a building. It is the site if other columns
-// name the rooms and none the site, or if its values lead down to the building. Otherwise it follows the parts that vary less.
-func (t *Table) rankVaguePart(p *place, parts map[int]vocabulary.PlacePart, column int) int {
-	find := func(name string) int {
-		if at := slices.IndexFunc(p.columns, func(other int) bool { return parts[other].Name == name }); at >= 0 {
-			return p.columns[at]
-		}
-		return -1
-	}
-	rank, building, room := parts[column].Rank, find(vocabulary.Building), find("room")
-	leadsToBuilding := func(value string) bool {
-		return slices.ContainsFunc(t.sample.columns[building], func(name string) bool {
-			return !shape.IsShortCode(name) && strings.Index(value, name) > 0
-		})
-	}
-	if room >= 0 && find("site") < 0 && t.variety(column) <= t.variety(room) ||
-		building >= 0 && t.sample.columns[column].Most(leadsToBuilding) {
-		return rank
-	}
-	for _, other := range []int{building, find("floor")} {
-		if other < 0 || t.variety(other) >= t.variety(column) {
-			break
-		}
-		rank = parts[other].Rank + 1
-	}
-	return rank
-}
-
-// encloses reports whether each value of the inner column goes with only one of the outer column in the first rows.
-func (t *Table) encloses(outer, inner int) bool {
-	within := map[string]string{}
-	for _, row := range t.sample.ahead {
-		if !row.Problem.IsZero() || isBlank(row.Cells[inner]) {
-			continue
-		}
-		if earlier, isSeen := within[row.Cells[inner]]; isSeen && earlier != row.Cells[outer] {
-			return false
-		}
-		within[row.Cells[inner]] = row.Cells[outer]
-	}
-	return true
 }
 
 // placeOf returns the place to which a column contributes, or nil.

@@ -81,9 +81,6 @@ func (t *Table) hasSeatPrices() bool {
 		(t.Mapping.Seats == seatsTogether || perSeat.MatchString(vocabulary.Joined(heading)))
 }
 
-// costBasis returns the answer to the question about seat prices: seat or total.
-func (t *Table) costBasis() string { return cmp.Or(t.Mapping.Cost, "seat") }
-
 // addImpliedTerms adds what a table of contracts or licences says without a column: the billing period, the software product, and the
 // price of all seats.
 func (b *rowBuilder) addImpliedTerms() (problem i18n.Text, err error) {
@@ -110,7 +107,7 @@ func (b *rowBuilder) addImpliedTerms() (problem i18n.Text, err error) {
 		if t.seats > 0 {
 			b.setDefault(licence.FieldSeats, record.Integer(int64(t.seats)), nil)
 		}
-		if t.hasSeatPrices() && t.costBasis() == "seat" {
+		if t.hasSeatPrices() && t.Mapping.Cost == "seat" {
 			b.multiplyPriceBySeats()
 		}
 	}

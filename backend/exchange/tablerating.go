@@ -7,8 +7,6 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
 )
 
@@ -27,34 +25,22 @@ type ratingColumn struct {
 	lowest, highest float64
 	count           int         // of the numbers that the user has not mapped
 	scale           ratingScale // its top is 0 until it is known
-	isAssumed       bool        // neither the file nor the user has named the scale
 }
 
-// holdsRatings reports whether most values of a column are words for a likelihood or an impact, or numbers on a usual scale.
-func (t *Table) holdsRatings(kind *record.Kind, column int) bool {
-	isWord := t.isChoiceOf(kind, governance.FieldImpact)
-	return t.sample.columns[column].Most(func(value string) bool {
-		rating, isNumber := parseRating(value)
-		return isNumber && rating <= slices.Max(usualRatingTops) || isWord(value)
-	})
-}
-
-// findRatingScales notes the scales of a risk's likelihood and impact, and maps their numbers again. A scale in the heading comes first,
-// then the user's answer, and then a guess.
+// findRatingScales notes the scales of a risk's likelihood and impact, and maps their numbers again. A scale in the heading comes first.
 func (t *Table) findRatingScales() {
 	t.ratings = map[string]*ratingColumn{}
 	var open []*ratingColumn
-	var beside ratingScale
 	for _, field := range ratingFields {
 		column := t.surveyRatings(field)
 		if column.scale.top > 0 {
-			t.ratings[field], beside = column, column.scale
+			t.ratings[field] = column
 		} else if column.count > 0 {
 			t.ratings[field], open = column, append(open, column)
 		}
 	}
 	if len(open) > 0 {
-		t.askAboutRatings(open, beside)
+		t.askAboutRatings(open)
 	}
 	clear(t.choiceCache)
 	for i, word := range t.Words {
@@ -92,67 +78,27 @@ func (t *Table) surveyRatings(field string) *ratingColumn {
 	return column
 }
 
-// askAboutRatings chooses the scale of the columns that state none, and asks about it. If their numbers span Holdfast's scale, only
-// a proposal asks, so that the scale can be reversed. beside is the scale that the other column states, if any.
-// A guess stays in the mapping, so that a later file with fewer rows is read alike.
-func (t *Table) askAboutRatings(open []*ratingColumn, beside ratingScale) {
-	all := ratingColumn{lowest: math.Inf(1)}
+// askAboutRatings asks for the scale of the columns that state none, unless their numbers span Holdfast's own.
+func (t *Table) askAboutRatings(open []*ratingColumn) {
+	lowest, highest := math.Inf(1), 0.0
 	for _, column := range open {
-		all.lowest, all.highest, all.count = min(all.lowest, column.lowest), max(all.highest, column.highest), all.count+column.count
+		lowest, highest = min(lowest, column.lowest), max(highest, column.highest)
 	}
-	canAsk := t.isFreeForm(t.kind)
-	guess := t.guessRatingScale(&all, beside)
-	if earlier, ok := parseRatingScale(t.Mapping.AssumedRatings); ok && canAsk && earlier.has(all.lowest) && earlier.has(all.highest) {
-		guess = earlier
+	scale := ratingScale{first: min(1, math.Ceil(lowest)), top: max(ratingSteps, math.Ceil(highest))}
+	if at := slices.IndexFunc(usualRatingTops, func(top float64) bool { return scale.top <= top && scale.top >= 0.8*top }); at >= 0 {
+		scale.top = usualRatingTops[at]
 	}
-	answer, isAnswered := parseRatingScale(t.Mapping.Ratings)
-	isAnswered = isAnswered && canAsk && answer.top >= min(all.highest, ratingSteps) // It may be left from a file with lower numbers.
-	fitsAnswer := func(column *ratingColumn) bool { return isAnswered && column.highest <= answer.top }
-	isPlain := !canAsk || guess == ownRatingScale && (all.highest > ratingSteps-1 && beside.top != 10 || beside == ownRatingScale)
+	if answer, isAnswered := parseRatingScale(t.Mapping.Ratings); isAnswered && (!t.options.IsSaved || answer.top >= highest) {
+		scale, t.Mapping.Ratings = answer, answer.key()
+	} else if t.Mapping.Ratings = ""; t.isTrusted(t.kind) || scale == ownRatingScale && highest == ratingSteps {
+		scale, t.Mapping.Ratings = ownRatingScale, ownRatingScale.key()
+	}
 	for _, column := range open {
 		isReversed := column.scale.isReversed
-		switch column.scale, column.isAssumed = guess, true; {
-		case fitsAnswer(column):
-			column.scale, column.isAssumed = answer, false
-		case column.highest <= ratingSteps && all.highest > 3*ratingSteps: // The other column holds scores or amounts.
-			column.scale = ownRatingScale
-		}
-		column.scale.isReversed = column.scale.isReversed || isReversed
+		column.scale = scale
+		column.scale.isReversed = scale.isReversed || isReversed
 	}
-	chosen := guess
-	switch {
-	case slices.ContainsFunc(open, fitsAnswer):
-		chosen = answer
-	case isPlain && (!canAsk || !t.options.Proposes || beside == ownRatingScale):
-		return
-	case !isPlain:
-		if t.Mapping.AssumedRatings = guess.key(); t.options.Proposes && t.isDetected && !t.Mapping.Unconfirmed {
-			t.askToConfirm()
-		}
-	}
-	t.asksAboutRatings = !isPlain
-	t.addQuestion(questionRatings, chosen.key(), t.ratingChoices(open, all.lowest, chosen)...)
-}
-
-// guessRatingScale returns the likeliest scale for some numbers. Only a proposal, which the user confirms, takes numbers that fit
-// Holdfast's scale for another one.
-func (t *Table) guessRatingScale(numbers *ratingColumn, beside ratingScale) ratingScale {
-	scale := ratingScale{first: 1, top: math.Ceil(numbers.highest)}
-	if numbers.lowest == 0 {
-		scale.first = 0
-	}
-	isComplete := scale.top >= 3 && math.Pow(scale.top/ratingSteps, float64(numbers.count)) < 0.05 // A higher one would have occurred.
-	switch beside.isReversed = false; {
-	case t.options.Proposes && beside.top > 1 && beside.top <= 10 && beside.has(numbers.lowest) && beside.has(numbers.highest):
-		return beside
-	case scale.top > ratingSteps:
-		if at := slices.IndexFunc(usualRatingTops, func(top float64) bool { return scale.top <= top && scale.top >= 0.8*top }); at >= 0 {
-			scale.top = usualRatingTops[at]
-		}
-	case !t.options.Proposes || !isComplete:
-		scale.top = max(scale.top, scale.first+ratingSteps-1)
-	}
-	return scale
+	t.ask(questionRatings, scale.key(), t.ratingChoices(open, lowest, scale)...)
 }
 
 // ratingChoices returns the chosen scale and the other likely ones, each with what becomes of a column's highest number.
@@ -187,20 +133,6 @@ func (t *Table) ratingChoices(open []*ratingColumn, lowest float64, chosen ratin
 	return choices
 }
 
-// describeAssumedRatings names the scales that are guessed. It needs the survey.
-func (t *Table) describeAssumedRatings() (texts []i18n.Text) {
-	for _, field := range ratingFields {
-		if column := t.ratings[field]; t.asksAboutRatings && column != nil && column.isAssumed {
-			texts = append(texts, i18n.T(
-				"exchange.assumedRatings",
-				"The column “{{.column}}” is read on the scale {{.scale}}. If it has another scale, answer the question about ratings.",
-				"column", t.headingOf(field), "scale", column.scale.name(),
-			))
-		}
-	}
-	return texts
-}
-
 // ratingStep returns the step for a number in a column of ratings, or "" if it is not on the column's scale. isRating is false for other
 // words, and for those that the user has mapped.
 func (t *Table) ratingStep(field, word string) (step string, isRating bool) {
@@ -220,38 +152,4 @@ func (t *Table) ratingStep(field, word string) (step string, isRating bool) {
 func (t *Table) isRescaled(field, word string) bool {
 	step, _ := t.ratingStep(field, word)
 	return step != "" && (t.ratings[field].scale != ownRatingScale || step != withoutZeroDecimal(word))
-}
-
-// keepsRating reports whether a cell has the number from which the risk got its rating, which a new guess at the scale must not change.
-// isNoted says that the number is in a note, as it is after a conversion.
-func (b *rowBuilder) keepsRating(column int) (keeps, isNoted bool) {
-	t := b.table
-	field, word := t.targets[column], strings.TrimSpace(b.cells[column])
-	if _, isRating := t.ratingStep(field, word); !isRating || b.update == nil || !t.ratings[field].isAssumed {
-		return false, false
-	}
-	existing := b.update.existing
-	var latest record.Item
-	var noted string
-	for _, note := range existing.Fields[trait.FieldNotes].Items {
-		for line := range strings.SplitSeq(note.Value.AsNamed()[trait.ItemText].AsText(), "\n") {
-			heading, value := parseDetail(line)
-			if own, _ := parseDetail(formatDetail(t.Headings[column], word)); heading == own && note.At >= latest.At {
-				latest, noted = note, value
-			}
-		}
-	}
-	if noted == "" {
-		return existing.Text(field) == withoutZeroDecimal(word), false
-	}
-	keeps = noted == word && latest.At >= existing.Origin(field).At
-	return keeps, keeps
-}
-
-// notesRating reports whether the row's note keeps the number of a converted rating.
-func (b *rowBuilder) notesRating(column int) bool {
-	if keeps, isNoted := b.keepsRating(column); keeps {
-		return isNoted
-	}
-	return b.table.isRescaled(b.table.targets[column], strings.TrimSpace(b.cells[column]))
 }

@@ -94,7 +94,7 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 				continue
 			}
 		}
-		if b.table.isArticleText(target) {
+		if isArticleText(b.table.kind, target) {
 			b.setDefault(target, textOrNil(b.table.articleText(b.cells)), nil)
 			continue
 		}
@@ -126,7 +126,7 @@ func (b *rowBuilder) addFields() (problem i18n.Text, err error) {
 		case field.Type == record.TypeInstant:
 			cell = b.table.momentIn(b.cells, i)
 		}
-		if b.table.holdsPerson(field) {
+		if holdsPerson(b.table.kind, field) {
 			b.warnOfLostNameParts(field, cell)
 		}
 		if slices.Contains(identifierFields, target) && isRounded(cell) && b.table.snipe == nil {
@@ -187,10 +187,7 @@ func (b *rowBuilder) isOutranked(field record.Definition, column int, cell strin
 			return !isBlank(cell) && !slices.ContainsFunc(p.columns, isEqual)
 		}
 	}
-	hasParts := t.holdsPerson(field)
-	if hasParts && t.parts[column] == vocabulary.SurnamePrefix {
-		return false
-	}
+	hasParts := holdsPerson(t.kind, field)
 	for _, i := range t.order {
 		if t.targets[i] == field.Name && !isBlank(b.cells[i]) && (!hasParts || t.parts[i] == t.parts[column]) {
 			return t.snipe == nil && !isBlank(cell) && !IsSameName(b.cells[i], cell)
@@ -292,19 +289,16 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 		}
 		return record.Ref(id), problem, err
 	case record.TypeChoice:
-		if keeps, _ := b.keepsRating(column); keeps {
-			return b.update.existing.Shown(field.Name), i18n.Text{}, nil
-		}
 		key, known := t.choiceKey(field.Name, word)
 		if !known && field.Name == asset.FieldClass && (t.snipe != nil || t.kind.Name == asset.Asset) {
 			t.warn(WarnUnknownClass, column, word)
-			key = b.substituteClass(word)
+			if b.update == nil && t.snipe == nil { // Every asset needs a class, and an existing one keeps its own.
+				key = t.firstChoice(field.Name, []string{"other"})
+			}
 		} else if t.isRescaled(field.Name, word) {
 			t.warnOfPart(partRescaled(t.ratings[field.Name].scale), column, word)
 		} else if !known && !AcceptsUnknownWords(field.Name) {
 			t.warn(WarnUnreadable, column, word)
-		} else if t.isOnScale(field.Name, word) && t.knownScale() == "" {
-			t.warn(WarnGuessedScale, column, word)
 		}
 		if known || !AcceptsUnknownWords(field.Name) {
 			return textOrNil(key), i18n.Text{}, nil
@@ -450,13 +444,6 @@ func (b *rowBuilder) addState() (problem i18n.Text, err error) {
 		}
 	}
 	b.warnOfOtherStatuses(name)
-	if b.isCancelledChange() {
-		if b.phaseOf(b.status) != "closed" {
-			b.warnOfLoss(partOutranked, name)
-		}
-		cancelled, _ := t.choiceKey(name, "cancelled")
-		b.status = cmp.Or(cancelled, b.status)
-	}
 	if b.status != "" {
 		key = b.status
 	} else if b.update != nil {
@@ -469,7 +456,6 @@ func (b *rowBuilder) addState() (problem i18n.Text, err error) {
 	if key == "" {
 		return i18n.Text{}, nil
 	}
-	b.addClosureCode(key)
 	b.addHoldReason(key)
 	b.addTransition(name, key, b.phaseOf(key))
 	return i18n.Text{}, nil
@@ -488,15 +474,13 @@ func (b *rowBuilder) warnOfOtherStatuses(field string) {
 	}
 }
 
-// endState returns the state that the row's closing time, resolution time or column "Active" implies, or "".
+// endState returns the state that the row's closing or resolution time implies, or "".
 func (b *rowBuilder) endState(field string) (key string) {
 	switch {
 	case !b.closed.IsZero():
 		key, _ = b.table.choiceKey(field, "closed")
 	case !b.resolved.IsZero():
 		key, _ = b.table.choiceKey(field, "resolved")
-	case b.isInactive():
-		key, _ = b.table.choiceKey(field, "closed")
 	}
 	return key
 }

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// Guesses about a table rest on this many rows, and on the beginning of their cells.
+// Suggestions for a table rest on this many rows, and on the beginning of their cells.
 const (
 	peekRows      = 50
 	peekCellBytes = 200
@@ -20,21 +20,17 @@ type tableSample struct {
 	failure error         // what ended the reading, such as io.EOF
 	columns []shape.Column
 	marked  map[string]bool // the normalised headings of the JSON comments that say who may read them
-	// wordings holds the headings without the prefix that most share, and then twice as paraphrases, which may be empty.
-	wordings [3][]string
+	filled  []shape.Column  // the same without words such as "None"
+	words   [][]string      // of each heading
 }
 
 // peek reads the first rows ahead, so that the file need not be opened again.
 func (t *Table) peek() {
 	s := &t.sample
 	s.columns, s.marked = make([]shape.Column, len(t.Headings)), map[string]bool{}
-	prefix := vocabulary.TablePrefix(t.Headings)
+	s.filled = make([]shape.Column, len(t.Headings))
 	for _, heading := range t.Headings {
-		own := strings.TrimPrefix(heading, prefix)
-		forms := vocabulary.Paraphrases(own)
-		for n, form := range []string{own, forms[0], forms[1]} {
-			s.wordings[n] = append(s.wordings[n], form)
-		}
+		s.words = append(s.words, vocabulary.Words(heading))
 	}
 	for len(s.ahead) < peekRows {
 		var row tabular.Row
@@ -50,7 +46,10 @@ func (t *Table) peek() {
 				cell = strings.Join(names, " ")
 			}
 			if row.Problem.IsZero() && i < len(s.columns) && !isBlank(cell) && !isLostValue(cell) {
-				s.columns[i] = append(s.columns[i], strings.TrimSpace(cell[:min(len(cell), peekCellBytes)]))
+				cell = strings.TrimSpace(cell[:min(len(cell), peekCellBytes)])
+				if s.columns[i] = append(s.columns[i], cell); !vocabulary.IsEmptyName(cell) && !isNull(cell) {
+					s.filled[i] = append(s.filled[i], cell)
+				}
 			}
 		}
 	}
@@ -81,7 +80,7 @@ func (t *Table) upcomingRow() tabular.Row {
 	return s.ahead[0]
 }
 
-// sampleFirstRows gives the user some values by which to answer a question that precedes the survey.
+// sampleFirstRows gives the user some values by which to correct a mapping that cannot be surveyed.
 func (t *Table) sampleFirstRows() {
 	t.Samples = make([][]string, len(t.Headings))
 	for _, row := range t.sample.ahead {

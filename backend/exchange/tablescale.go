@@ -29,14 +29,14 @@ func (t *Table) knownScale() string {
 	return t.numbering.Scale
 }
 
-// askAboutScale offers the scales if the table has numbers that depend on one.
+// askAboutScale asks for the scale if the table has numbers that depend on one, and its tool is unknown.
 func (t *Table) askAboutScale() {
 	if !slices.ContainsFunc(t.Words, func(word FoundWord) bool { return t.isOnScale(word.Field, word.Word) }) {
 		return
 	}
-	var choices []QuestionChoice
-	for _, scale := range vocabulary.Scales {
-		choices = append(choices, QuestionChoice{Key: scale})
+	if choices := plainChoices(vocabulary.Scales...); t.knownScale() != "" || t.isTrusted(t.kind) {
+		t.addQuestion(questionScale, cmp.Or(t.knownScale(), vocabulary.OneHighest), choices...)
+	} else {
+		t.ask(questionScale, vocabulary.OneHighest, choices...)
 	}
-	t.addQuestion(questionScale, cmp.Or(t.knownScale(), vocabulary.OneHighest), choices...)
 }

@@ -20,7 +20,8 @@ type rowTimes struct {
 	lastComment                        time.Time // the last reply or note
 }
 
-// parseAnyDate parses a date in the first date order that any column shows.
+// parseAnyDate parses a date in the first date order that any column shows, and in the table's zone. Ids derive from the result, so it
+// must not depend on a column's format.
 func (t *Table) parseAnyDate(cell string) (time.Time, bool) {
 	for _, order := range t.dateOrders {
 		if order != dates.Unknown && order != dates.Swapped {
@@ -43,7 +44,7 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 		if place == nil || isBlank(cells[i]) {
 			continue
 		}
-		switch at, ok := dates.Read(t.momentIn(cells, i), t.dateOrders[i], t.zone); {
+		switch at, ok := dates.Read(t.momentIn(cells, i), t.dateOrders[i], t.zones[i]); {
 		case !ok && vocabulary.IsEmptyName(strings.TrimSpace(cells[i])):
 		case !place.IsZero():
 			if !at.Equal(*place) {
@@ -77,9 +78,6 @@ func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem i18n.Text) {
 
 // isTooEarly reports whether a time cannot be stored. Databases write such dates, as 1900-01-01 and 1970-01-01, for none.
 func isTooEarly(at time.Time) bool { return at.Year() < 1970 || at.Year() == 1970 && at.YearDay() == 1 }
-
-// isHistoric reports whether a time that is too early to be stored is a real date, and not a database's way to write none.
-func isHistoric(at time.Time) bool { return at.Year() > 1901 && isTooEarly(at.AddDate(0, 0, 2)) }
 
 // notBefore returns start if end precedes it only because it lacks a time of day or seconds, and otherwise end.
 func notBefore(end, start time.Time) time.Time {

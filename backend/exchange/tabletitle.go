@@ -41,8 +41,8 @@ func (t *Table) explicitTitle(cells []string) string {
 	parts := map[vocabulary.Part]string{}
 	for _, i := range t.order {
 		if t.targets[i] == identity.FieldTitle {
-			if part := t.parts[i]; part == vocabulary.SurnamePrefix || parts[part] == "" {
-				parts[part] = strings.TrimSpace(parts[part] + " " + strings.TrimSpace(cells[i]))
+			if part := t.parts[i]; parts[part] == "" {
+				parts[part] = strings.TrimSpace(cells[i])
 			}
 		}
 	}
@@ -209,14 +209,14 @@ func (t *Table) listsNewAssets() (bool, error) {
 	updates := slices.ContainsFunc(t.targets, func(target string) bool {
 		return !slices.Contains([]string{"", asset.FieldTag, asset.FieldSerial, trait.FieldOtherDetails}, target)
 	})
-	if !updates || (kindFit{fields: t.Mapping.Fields}).mapsAnyOf(asset.FieldModel, asset.FieldClass, asset.FieldManufacturer) {
+	if !updates || t.Mapping.mapsAnyOf(asset.FieldModel, asset.FieldClass, asset.FieldManufacturer) {
 		return true, nil
 	}
 	if err := t.options.Directory.IndexKind(t.kind); err != nil {
 		return false, err
 	}
 	return len(t.sample.ahead) > 1 && !slices.ContainsFunc(t.identifying, func(field record.Definition) bool {
-		return slices.ContainsFunc(t.valuesOf(kindFit{fields: t.Mapping.Fields}, field.Name), func(value string) bool {
+		return slices.ContainsFunc(t.valuesOf(t.Mapping.Fields, field.Name), func(value string) bool {
 			return len(t.options.Directory.byName[uniqueKey(t.kind.Name, field.Name, value)]) > 0
 		})
 	}), nil
@@ -232,4 +232,32 @@ func (t *Table) missingTitleMessage(cells []string) i18n.Text {
 		)
 	}
 	return i18n.T("exchange.titleMissing", "The line has no value for “{{.field}}”.", "field", titleLabel(t.kind))
+}
+
+// QuestionTitle is the question which column names the records. Its answers are the headings, and TitleFromValues.
+const QuestionTitle = "title"
+
+// TitleFromValues names each record after its first values.
+const TitleFromValues = "#values"
+
+// askAboutTitle asks for a column if nothing names or identifies the records. It suggests the first unused one that has words.
+func (t *Table) askAboutTitle() {
+	if t.findTargets(); t.canIdentifyRecords() || t.Mapping.NamesByValues || t.snipe.listsCheckouts() {
+		return
+	}
+	question := Question{About: QuestionTitle, Suggested: TitleFromValues}
+	for i, heading := range t.Headings {
+		values := t.sample.columns[i]
+		if len(values) == 0 || t.secret[i] {
+			continue
+		}
+		question.Choices = append(question.Choices, QuestionChoice{heading, i18n.Verbatim(truncateSample(values[0]))})
+		if _, isChosen := t.chosenField(heading); question.Suggested == TitleFromValues && !isChosen && values.Most(isName) &&
+			(t.targets[i] == "" || t.targets[i] == trait.FieldOtherDetails) && !isSensitive(vocabulary.Normalise(heading)) {
+			question.Suggested, t.Mapping.Fields[heading] = heading, t.kind.Title
+		}
+	}
+	t.Mapping.NamesByValues = question.Suggested == TitleFromValues
+	question.Choices = append(question.Choices, QuestionChoice{Key: TitleFromValues})
+	t.Questions = append(t.Questions, question)
 }

@@ -15,12 +15,12 @@ import (
 	"holdfast/backend/itsm/contract"
 )
 
-// parseDate parses a date in the date order of its column.
+// parseDate parses a date in the date order and the zone of its column.
 func (t *Table) parseDate(column int, text string) (time.Time, bool) {
 	if text == "" {
 		return time.Time{}, false
 	}
-	return dates.Read(text, t.dateOrders[column], t.zone)
+	return dates.Read(text, t.dateOrders[column], t.zones[column])
 }
 
 // requesterOf returns the ticket's requester. Some tools write the name in one column and the address in another.
@@ -78,7 +78,8 @@ func (t *Table) parseScalar(field record.Definition, column int, word, currency 
 		n, ok := t.readQuantity(field, column, word)
 		// Inventories write -1 for an unknown size, and a small one must not be rounded to nothing. A term of 365 is not in months.
 		if unitOf(field) != "" && (word == "-1" || ok && n == 0 && strings.ContainsAny(word, "123456789")) ||
-			field.Name == contract.FieldRenewalMonths && n > renewalMonthsMax && isDigits(word) && !t.units[column].isStated {
+			field.Name == contract.FieldRenewalMonths && n > renewalMonthsMax && isDigits(word) &&
+				unitInHeading(field, t.Headings[column]) == "" {
 			t.warn(WarnUnreadable, column, word)
 			return nil, i18n.Text{}, nil
 		}
@@ -90,11 +91,10 @@ func (t *Table) parseScalar(field record.Definition, column int, word, currency 
 			return record.Integer(cents), i18n.Text{}, nil
 		}
 	case record.TypeFlag:
-		if yes, known := t.parseFlag(field, column, word); known {
-			if field.Name == identity.FieldActive && vocabulary.QualifiesActive(word) {
-				t.warnOfPart(partActiveOnly, column, word)
-			}
-			return record.Flag(yes), i18n.Text{}, nil
+		if key, known := t.choiceKey(field.Name, word); known && key == "" {
+			return nil, i18n.Text{}, nil
+		} else if known {
+			return record.Flag(key == flagYes), i18n.Text{}, nil
 		}
 	}
 	switch {
@@ -113,10 +113,23 @@ func (t *Table) parseScalar(field record.Definition, column int, word, currency 
 	), nil
 }
 
-// parseFlag parses a yes or no, for which the status of an account has more words.
-func (t *Table) parseFlag(field record.Definition, column int, word string) (yes, known bool) {
-	if field.Name == identity.FieldActive {
-		return vocabulary.ParseActive(t.Headings[column], word)
+// The choices to which the values of a flag are mapped.
+const (
+	flagYes = "yes"
+	flagNo  = "no"
+)
+
+// flagKey returns the choice for a yes or no under a heading, or "". The status of an account has more words.
+func flagKey(field, heading, word string) string {
+	yes, known := vocabulary.ParseBool(word)
+	if field == identity.FieldActive {
+		yes, known = vocabulary.ParseActive(heading, word)
 	}
-	return vocabulary.ParseBool(word)
+	switch {
+	case !known:
+		return ""
+	case yes:
+		return flagYes
+	}
+	return flagNo
 }

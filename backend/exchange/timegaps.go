@@ -62,7 +62,6 @@ func (t *Table) describeTimes() (texts []i18n.Text) {
 			"count", count,
 		))
 	}
-	texts = append(texts, t.describeSwappedDates()...)
 	if heading := t.headingOf(vocabulary.ChangedAt); heading != "" && (t.hasSeveralSources() || !t.kind.Has(trait.Imported)) {
 		texts = append(texts, i18n.T(
 			"exchange.assumedNoChangeTime",

@@ -30,12 +30,9 @@ const (
 	WarnCheckedIn     = "checked_in"     // the holder returned the item in Snipe-IT, but still has it in Holdfast
 	WarnMergedPerson  = "merged_person"  // the team or roles are those of a duplicate that no administrator merged
 
-	WarnGuessedCurrency = "guessed_currency" // several currencies use the symbol, and nobody has chosen one
 	WarnMixedCurrencies = "mixed_currencies" // the cell names another currency than its row
 	WarnThirdDecimal    = "third_decimal"    // the amount is rounded to two decimals
-	WarnGuessedComma    = "guessed_comma"    // the comma may separate thousands or three decimals, and nobody has said which
 
-	WarnGuessedScale   = "guessed_scale"   // 1 is taken for the highest level, and nobody has said so
 	WarnPublicComments = "public_comments" // the comments become replies, although the file does not say who may read them
 
 	WarnSharedKey   = "shared_key"   // an earlier row describes another record with the same identifying value

@@ -23,21 +23,16 @@ const (
 type Evidence struct {
 	dayFirst, monthFirst int
 	cells                dateCells
-	sequence             []rowDate // see AddRow
-	Ambiguous            string    // a sample date that is valid in both orders
-	Invalid              string    // a sample text that is not a date
-	NeedsZone            bool      // some date has a time but no zone
+	Ambiguous            string // a sample date that is valid in both orders
+	NeedsZone            bool   // some date has a time but no zone
 }
 
-// Add records what one cell reveals: evidence for a date order, an ambiguous or invalid sample, or a time without a zone.
-func (e *Evidence) Add(text string) { e.add(text) }
-
-func (e *Evidence) add(text string) (p parts, ok bool) {
-	p, ok = parseParts(text)
+// Add records what one cell reveals about the order and the zone, and reports whether it is written as a date.
+func (e *Evidence) Add(text string) bool {
+	p, ok := parseParts(text)
 	switch {
 	case !ok:
-		e.Invalid = text
-		return p, false
+		return false
 	case p.zone == nil && p.hasTime:
 		e.NeedsZone = true
 	}
@@ -51,15 +46,29 @@ func (e *Evidence) add(text string) (p parts, ok bool) {
 	case p.first != p.second && e.Ambiguous == "":
 		e.Ambiguous = text
 	}
-	return p, true
+	return true
 }
 
-// Order returns the order that most unambiguous dates have, or Unknown if there is no majority.
+// IsReadable reports whether a text is written as a date.
+func IsReadable(text string) bool {
+	_, ok := parseParts(text)
+	return ok
+}
+
+// Order returns the order that all unambiguous dates have, or Unknown if there are none or they disagree.
 func (e *Evidence) Order() Order {
+	if e.dayFirst > 0 && e.monthFirst > 0 {
+		return Unknown
+	}
+	return e.Majority()
+}
+
+// Majority returns the order that most unambiguous dates have, or Unknown if there are none.
+func (e *Evidence) Majority() Order {
 	switch {
-	case e.dayFirst > e.monthFirst:
+	case e.dayFirst > 0 && e.dayFirst >= e.monthFirst:
 		return DayFirst
-	case e.monthFirst > e.dayFirst:
+	case e.monthFirst > 0:
 		return MonthFirst
 	}
 	return Unknown

@@ -23,12 +23,6 @@ func IsTimeOfDay(text string) bool {
 // IsDayFraction reports whether a text may be a time that a spreadsheet exported from a cell without a time format.
 func IsDayFraction(text string) bool { return dayFraction.MatchString(text) }
 
-// IsDayNumber reports whether a text may be a date of this century that a spreadsheet exported from a cell without a date format.
-func IsDayNumber(text string) bool {
-	p, is := parseSerialDate(text)
-	return is && p.year >= 2000 && p.year < 2050
-}
-
 // WithTimeOfDay returns a date with the time from another cell. It returns the date unchanged, and false, if either cannot be read or the
 // date has another time. Midnight counts as none, because spreadsheets add it.
 func WithTimeOfDay(date, clock string) (moment string, isJoined bool) {

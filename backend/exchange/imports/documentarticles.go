@@ -174,7 +174,8 @@ func (d *documentSource) createArticle(p *page, fields map[string]string) error 
 		creation.Fields[knowledge.FieldInPortal] = record.Flag(true)
 	}
 	for _, label := range p.source.Labels {
-		creation.Elements = withEntry(creation.Elements, "tags", append(creation.Elements["tags"], record.Text(label)))
+		creation.Elements = merged(creation.Elements, nil)
+		creation.Elements["tags"] = append(creation.Elements["tags"], record.Text(label))
 	}
 	draft, _, err := d.config.Desk.CreationDraft(d.config.Actor, creation)
 	if err != nil {

@@ -32,8 +32,8 @@ type ImportTable struct {
 	Key       string               `json:"key,omitempty" doc:"the column that identifies a row"`
 	Columns   []ImportColumn       `json:"columns"`
 	Fields    []site.Choice        `json:"fields" doc:"the fields to which a column can be mapped"`
-	Words     []ImportValueMapping `json:"words" doc:"the values found for choice fields"`
-	Questions []ImportQuestion     `json:"questions" doc:"ambiguities in the file"`
+	Words     []ImportValueMapping `json:"words" doc:"the values found for choice fields and flags; those of a flag are yes and no"`
+	Questions []ImportQuestion     `json:"questions" doc:"the open questions, and the settings that have an answer"`
 
 	Assumptions []i18n.Text `json:"assumptions,omitempty" doc:"what the import supplies or decides for all rows"`
 }
@@ -45,8 +45,7 @@ type ImportColumn struct {
 	Samples []string `json:"samples"`
 	Due     bool     `json:"due,omitempty" doc:"the column holds due dates and is skipped, because Holdfast computes them from priority and service"`
 
-	Doubt  string `json:"doubt,omitempty" enum:"guessed,ambiguous,values,competing,unrecognised" doc:"why the question about columns lists it"`
-	Likely string `json:"likely,omitempty" doc:"for an unrecognised column, the field that the answer columns=suggested gives it"`
+	Doubt string `json:"doubt,omitempty" enum:"guessed,ambiguous,values,competing" doc:"why the question about columns lists it"`
 }
 
 // ImportValueMapping maps a value in the table to a choice.
@@ -58,14 +57,25 @@ type ImportValueMapping struct {
 	Kept  bool   `json:"kept,omitempty" doc:"the value is imported unchanged, because a site can have categories beyond the configured ones"`
 	Count int    `json:"count"`
 
-	Suggested string `json:"suggested,omitempty" doc:"for an unknown value, the choice that the answer values=suggested gives it"`
+	Suggested string   `json:"suggested,omitempty" doc:"for an unknown value, the choice that the answer values=suggested gives it"`
+	Choices   []string `json:"choices,omitempty" doc:"for an unknown value, the choices to which it can be mapped"`
 }
 
-// ImportQuestion is an ambiguity in the file that the user can resolve.
+// ImportQuestion is something about a table that the user can decide.
 type ImportQuestion struct {
-	About   string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive,kind,edited,cost,keys,item,dollar,yen,krone,rupee,amounts,values,headings,scale,columns,unreadable,equal,seats,ratings,status,renewal"`
-	Answer  string         `json:"answer,omitempty" doc:"the assumed answer; if absent, the question must be answered before the import"`
-	Choices []ImportAnswer `json:"choices"`
+	About     string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive,kind,edited,cost,keys,item,dollar,yen,krone,rupee,amounts,values,headings,scale,columns,unreadable,equal,seats,ratings,status,renewal,title,unit,currency"`
+	Column    string         `json:"column,omitempty" doc:"the column that the question is about; its answer then has the key about:column"`
+	Answer    string         `json:"answer,omitempty" doc:"if absent, the question is open, and the import cannot be run"`
+	Suggested string         `json:"suggested,omitempty" doc:"of an open question: the answer that the plan and the mapping show"`
+	Choices   []ImportAnswer `json:"choices"`
+}
+
+// Key returns the name under which ImportCorrections has the answer.
+func (q ImportQuestion) Key() string {
+	if q.Column == "" {
+		return q.About
+	}
+	return q.About + ":" + q.Column
 }
 
 // ImportAnswer is a possible answer, with a sample of how the file is then read.
@@ -80,9 +90,7 @@ type ImportCorrections struct {
 	Key     *string                      `json:"key,omitempty" doc:"the column that identifies a row; empty for none"`
 	Columns map[string]string            `json:"columns,omitempty" doc:"the target field by heading; empty skips the column"`
 	Words   map[string]map[string]string `json:"words,omitempty" doc:"the target choice by field and value; empty skips the value"`
-	Answers map[string]string            `json:"answers,omitempty" doc:"answers to the questions, keyed by their about value"`
-
-	Propose bool `json:"propose,omitempty" doc:"assume the likeliest answers and fields, so that the question about columns confirms them all"`
+	Answers map[string]string            `json:"answers,omitempty" doc:"answers to the questions, keyed by their about value, or by about:column"`
 }
 
 // ImportMatch is a name in the file that refers to an existing record.
@@ -124,7 +132,7 @@ type ImportPlan struct {
 
 // ImportWarning reports cells of one column that are skipped although their rows are imported.
 type ImportWarning struct {
-	Cause  string `json:"cause" enum:"unused_text,unreadable,placeholder,shared_tag,duplicate_name,unused_column,secret,unresolved,circular,product_key,unknown_class,rounded,namesake,name_only,checked_in,guessed_currency,mixed_currencies,third_decimal,misfit,row_numbers,partial,guessed_comma,merged_person,shared_key,repeated_key,guessed_scale,public_comments,unlikely_date,overridden,several_people,uncompared"`
+	Cause  string `json:"cause" enum:"unused_text,unreadable,placeholder,shared_tag,duplicate_name,unused_column,secret,unresolved,circular,product_key,unknown_class,rounded,namesake,name_only,checked_in,mixed_currencies,third_decimal,misfit,row_numbers,partial,merged_person,shared_key,repeated_key,public_comments,unlikely_date,overridden,several_people,uncompared"`
 	Column string `json:"column"`
 	Count  int    `json:"count" doc:"the number of rows"`
 	Line   int    `json:"line" doc:"the line of the first cell"`

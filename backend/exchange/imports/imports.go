@@ -138,7 +138,8 @@ type job struct {
 	cancel    context.CancelFunc
 	createdAt time.Time
 	started   time.Time
-	format    string                  // the detected file format
+	format    string // the detected file format
+	input     tableInput
 	survey    *exchange.Survey        // from the plan of a table with the current mapping
 	refused   map[record.ID]i18n.Text // records that failed validation in the plan, with the reason
 	imported  []record.ID             // records that the run imported or found to exist; guarded by Imports.mu
@@ -372,12 +373,16 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections Imp
 	return im.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {
 		im, store := im.forJob(j)
 		j.survey = nil
-		source, err := im.openSource(ctx, j, cmp.Or(mapping, j.view.Mapping), &corrections)
+		input := j.input.with(mapping, corrections, j.view.Table)
+		if mapping = cmp.Or(mapping, j.view.Mapping); j.readsTable() {
+			mapping, corrections = input.mapping, input.ImportCorrections
+		}
+		source, err := im.openSource(ctx, j, mapping, &corrections)
 		if err != nil {
 			return err
 		}
 		defer source.close()
-		if source.survey != nil {
+		if im.update(j, func(*Import) { j.input = input }); source.survey != nil {
 			j.survey = source.survey
 			im.startRowCheck(j, source.survey.Rows)
 		}
@@ -390,10 +395,11 @@ func (im *Imports) Plan(ctx context.Context, id, mapping string, corrections Imp
 	})
 }
 
-// dryRun returns what importing the source would do. The plan is empty while questions are open, and incomplete after an error.
+// dryRun returns what importing the source would do. It follows the suggestions for open questions, is empty without one, and incomplete
+// after an error.
 func (im *Imports) dryRun(ctx context.Context, j *job, source *source, store *runStore) (plan *ImportPlan, err error) {
 	summary := exchange.NewSummary()
-	if !source.hasOpenQuestions {
+	if !source.hasNoRows {
 		table := source.view
 		if source.isInventory {
 			table = nil
@@ -446,11 +452,11 @@ func (im *Imports) withValidation(
 }
 
 // Run saves the mapping and imports the planned file in the background, leaving out the records that the plan rejected. It fails with
-// fault.Conflict unless the import has been planned, and with fault.Invalid if nobody has said who may read its pages.
+// fault.Conflict unless the import has been planned, and with fault.Invalid while a question is open.
 func (im *Imports) Run(ctx context.Context, id string) error {
 	im = im.forRequest(ctx)
 	planned, err := im.Import(id)
-	if err = cmp.Or(err, requireReaders(planned.Documents)); err != nil {
+	if err = cmp.Or(err, requireReaders(planned.Documents), requireAnswers(planned.Table)); err != nil {
 		return err
 	}
 	return im.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
@@ -460,15 +466,6 @@ func (im *Imports) Run(ctx context.Context, id string) error {
 			return err
 		}
 		defer source.close()
-		if source.hasOpenQuestions {
-			return fault.New(
-				fault.Invalid, "imports.Run",
-				i18n.T(
-					"imports.ambiguous",
-					"The file's format is ambiguous. Answer the questions in the import preview and check the file again.",
-				),
-			)
-		}
 		if source.documents != nil { // A page that existed during the dry run may be new by now.
 			if err := requireReaders(&source.documents.view); err != nil {
 				return err

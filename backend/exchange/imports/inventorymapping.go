@@ -53,6 +53,8 @@ func (im *Imports) mapInventories(
 	if err != nil {
 		return "", err
 	}
+	mapping.Fields = merged(mapping.Fields, corrections.Columns)
+	maps.DeleteFunc(mapping.Fields, func(_, field string) bool { return field == "" })
 	s.view = im.tableView(im.inventoryLayout(mapping, s.columns, rows))
 	for _, row := range rows {
 		reported := maps.Clone(row)

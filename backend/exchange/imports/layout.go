@@ -1,7 +1,6 @@
 package imports
 
 import (
-	"cmp"
 	"context"
 
 	"holdfast/backend/core/fault"
@@ -37,15 +36,16 @@ func (im *Imports) tryCorrections(
 		return err
 	}
 	im.mu.Lock()
-	trial := &job{view: j.view, request: j.request, path: j.path, format: j.format}
+	trial := &job{view: j.view, request: j.request, path: j.path, format: j.format, input: j.input}
 	im.mu.Unlock()
-	if trial.view.State != "planned" || cmp.Or(trial.format, trial.request.As) != "csv" {
+	if trial.view.State != "planned" || !trial.readsTable() {
 		return fault.New(
 			fault.Conflict, "imports.Layout", i18n.T("imports.noTable", "This import has no checked table. Check the file first."),
 		)
 	}
 	im, store := im.forRequest(ctx).forJob(trial)
-	s, err := im.openSource(ctx, trial, trial.view.Mapping, corrections)
+	input := trial.input.with("", *corrections, trial.view.Table)
+	s, err := im.openSource(ctx, trial, input.mapping, &input.ImportCorrections)
 	if err != nil {
 		return err
 	}

@@ -32,18 +32,18 @@ import (
 // source is a file being read, with the mapping that is in use.
 type source struct {
 	exchange.Source
-	file             *sealedfile.File
-	content          io.ReadSeeker // the table to read
-	name             string        // of the file
-	mapping          string
-	columns          []string
-	view             *ImportTable
-	hasOpenQuestions bool // questions must be answered before the import
-	isInventory      bool // its view and mapping describe reported fields, not a table
-	documents        *documentSource
-	directory        *exchange.Directory
-	hidden           *hiddenRecords
-	newTitles        map[record.ID]string // of the assets that an inventory creates
+	file        *sealedfile.File
+	content     io.ReadSeeker // the table to read
+	name        string        // of the file
+	mapping     string
+	columns     []string
+	view        *ImportTable
+	hasNoRows   bool // a question without a suggestion must be answered before they can be read
+	isInventory bool // its view and mapping describe reported fields, not a table
+	documents   *documentSource
+	directory   *exchange.Directory
+	hidden      *hiddenRecords
+	newTitles   map[record.ID]string // of the assets that an inventory creates
 	// survey is the table's survey, from the plan or from this read.
 	survey    *exchange.Survey
 	onScanned func(rows int)
@@ -68,7 +68,7 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 		s.columns = j.view.Columns
 	}
 	kind := j.request.Kind
-	if corrections.Kind != "" {
+	if corrections.Kind != "" && !j.readsTable() {
 		im.update(j, func(*Import) { j.request.Kind = corrections.Kind })
 	}
 	as := j.request.As
@@ -78,7 +78,7 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 		s.close()
 		return nil, err
 	case isZippedTable:
-		as = "csv"
+		as, j.format = "csv", "csv"
 	case j.view.Documents != nil || HoldsDocuments(j.request):
 		as = ImportAsDocuments
 	}
@@ -246,17 +246,19 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 	if err != nil {
 		return err
 	}
-	mapping, outdated, isRemembered := found.Mapping, saved && !found.KindChecked, saved
-	if saved && kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind)) {
-		mapping = exchange.TableMapping{Answers: mapping.Answers} // the saved columns belong to another kind
+	mapping, kind := found.Mapping, cmp.Or(corrections.Kind, kind)
+	isOtherKind := kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind))
+	// Releases that did not ask for the kind took any table with names for a list of people.
+	if saved && (isOtherKind || kind == "" && !found.KindChecked && mapping.Kind == identity.Person) {
+		mapping = exchange.TableMapping{Answers: mapping.Answers}
 	}
-	saved = saved && kind == "" && corrections.Kind == ""
-	mapping.Kind = cmp.Or(kind, mapping.Kind)
-	proposed := len(mapping.Fields) == 0 || cmp.Or(corrections.Kind, mapping.Kind) != mapping.Kind
+	if mapping.Kind == "" || corrections.Kind == "" {
+		mapping.Kind = cmp.Or(kind, mapping.Kind)
+	}
 	if mapping, err = applyCorrections(mapping, corrections); err != nil {
 		return err
 	}
-	if proposed {
+	if len(mapping.Fields) == 0 && s.survey == nil {
 		mapping.Fields = nil
 	}
 	if s.directory == nil {
@@ -269,12 +271,13 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 		return err
 	}
 	options := exchange.TableOptions{
-		Corrected: corrections.Columns, Proposes: corrections.Propose, SetsAnyStatus: importer.IsAdministrator,
+		Chosen: corrections.Columns, TitleColumn: corrections.Answers[exchange.QuestionTitle], HasKind: kind != "",
+		HasNoKey: corrections.Key != nil, SetsAnyStatus: importer.IsAdministrator,
 		Space: im.space(), Views: im.config.Store, Directory: s.directory, Choice: im.choice, Phase: im.config.Phase,
 		Initial: im.config.Initial, Currencies: im.config.Configuration().Currencies,
 		Zone:    im.config.Zone(),
-		Columns: s.columns, SavedMapping: saved, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(),
-		Outdated: outdated, IsRemembered: isRemembered, FileName: s.name, Locale: im.noteLocale(),
+		Columns: s.columns, IsSaved: saved && mapping.Fields != nil, Survey: s.survey, OnScanned: s.onScanned, Now: im.config.Wall(),
+		FileName: s.name, Locale: im.noteLocale(),
 	}
 	options.History = func(id record.ID) ([]record.Change, error) { return im.config.Store.History(ctx, id) }
 	options.Hidden = func(kind *record.Kind) ([]exchange.HiddenRecord, error) { return s.hidden.of(ctx, kind) }
@@ -286,9 +289,9 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 	}
 	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
 	if table != nil {
-		s.columns, s.hasOpenQuestions = table.FileHeadings(), table.HasOpenQuestions()
+		s.columns, s.hasNoRows = table.FileHeadings(), !table.CanReadRows()
 		s.view, s.survey = im.tableView(&table.Layout), nil
-		if err == nil && !s.hasOpenQuestions {
+		if err == nil && !s.hasNoRows {
 			s.survey = &table.Survey
 		}
 		shown, marshalErr := writeMapping(&table.Mapping)
@@ -307,7 +310,7 @@ func writeMapping(mapping *exchange.TableMapping) ([]byte, error) {
 	written, err := yaml.Marshal(mapping)
 	var read exchange.TableMapping
 	if err == nil && yaml.Unmarshal(written, &read) == nil && maps.Equal(read.Fields, mapping.Fields) &&
-		maps.EqualFunc(read.Words, mapping.Words, maps.Equal) {
+		maps.Equal(read.Formats, mapping.Formats) && maps.EqualFunc(read.Words, mapping.Words, maps.Equal) {
 		return written, nil
 	}
 	return json.MarshalIndent(mapping, "", "  ")

@@ -17,9 +17,7 @@ func (im *Imports) tableView(layout *exchange.Layout) *ImportTable {
 	for i, heading := range layout.Headings {
 		column := ImportColumn{Name: heading, Field: layout.FieldOf(heading), Samples: []string{}}
 		column.Due = column.Field == "" && vocabulary.IsDue(heading)
-		if i < len(layout.Doubts) {
-			column.Doubt, column.Likely = layout.Doubts[i].Reason, layout.Doubts[i].Likely
-		}
+		column.Doubt = layout.Doubts[heading]
 		if i < len(layout.Samples) {
 			column.Samples = append(column.Samples, layout.Samples[i]...)
 		}
@@ -37,9 +35,15 @@ func (im *Imports) tableView(layout *exchange.Layout) *ImportTable {
 			Field: word.Field, Word: word.Word, Key: word.Key, Known: word.Known,
 			Kept: !word.Known && exchange.AcceptsUnknownWords(word.Field), Count: word.Count, Suggested: word.Suggested,
 		})
+		if !word.Known {
+			view.Words[len(view.Words)-1].Choices = layout.Choices[word.Field]
+		}
 	}
 	for _, question := range layout.Questions {
-		asked := ImportQuestion{About: question.About, Answer: question.Answer, Choices: []ImportAnswer{}}
+		asked := ImportQuestion{
+			About: question.About, Column: question.Column, Answer: question.Answer, Suggested: question.Suggested,
+			Choices: []ImportAnswer{},
+		}
 		for _, choice := range question.Choices {
 			asked.Choices = append(asked.Choices, ImportAnswer{Key: choice.Key, Sample: choice.Sample})
 		}

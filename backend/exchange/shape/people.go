@@ -18,10 +18,6 @@ var MentionsUnit = mentions(`it ict hr qa noc soc pmo finance accounting account
 	server center centre floor front vacant available free unused unallocated common general public multiple various all staff users
 	libre disponible bodega almacen estoque livre frei lager broken faulty damaged lost stolen retired scrap disposed repair returned`)
 
-// MentionsBusiness recognises the departments that ask for support more often than they give it.
-var MentionsBusiness = mentions(`hr human finance accounting accounts sales marketing legal procurement purchasing logistics vertrieb
-	einkauf buchhaltung ventas vendas finanzas financeiro contabilidad compras comercial rrhh rh humanos comptabilite`)
-
 // MentionsGivenName recognises some of the most common first names.
 var MentionsGivenName = mentions(`james john robert michael william david richard joseph thomas tom chris daniel matthew mark paul peter
 	andrew kevin brian george mike bob alex sam ben mary patricia jennifer linda elizabeth susan jessica sarah sara karen lisa emily emma
@@ -33,11 +29,9 @@ var (
 	isPlace    = mentions(`room classroom lab office floor desk rack raum buro salle aula`)
 	fullName   = regexp.MustCompile(`^\p{Lu}[\pL\pM'’.-]*,?( [\pL\pM'’.-]+){0,2} \p{Lu}[\pL\pM'’.-]*$`)
 	possession = regexp.MustCompile(`(?i)\pL(['’]s|s['’]) \pL|^(i?mac|macbook|iphone|ipad|pc|laptop)\b.* (de|von|van|di|of) `)
-	phrase     = regexp.MustCompile(`^\p{Lu}\pL* (.* )?\p{Ll}{4,}( |$)`)
 	code       = regexp.MustCompile(`^[A-Z]{1,8}([-_]?\d+)+$`)
 
-	roomCode    = regexp.MustCompile(`^\pL?\d{1,4}\pL?[-_]\pL{3,}$`)
-	dottedLogin = regexp.MustCompile(`^\pL+[.\\]\pL[\pL.-]*\d?$`)
+	roomCode = regexp.MustCompile(`^\pL?\d{1,4}\pL?[-_]\pL{3,}$`)
 )
 
 // IsPossession reports whether a value names a thing after its owner, as "Eva's Mac" does.
@@ -65,19 +59,3 @@ func SuggestsNoPerson(value string) bool {
 func IsFullName(value string) bool {
 	return fullName.MatchString(value) && !SuggestsNoPerson(value) && !MentionsDevice(value) && !IsPossession(value)
 }
-
-// IsPhrase reports whether a value is capitalised like a sentence, and not like a name.
-func IsPhrase(value string) bool { return phrase.MatchString(value) && !MentionsGivenName(value) }
-
-// IsPersonsName reports whether a value could be somebody's whole name in any casing or script: a few words without digits, none of which
-// is typical of a department, a company or a device.
-func IsPersonsName(value string) bool {
-	const wordsMax = 6
-	words := len(strings.Fields(value))
-	isUncased := strings.ToLower(value) == strings.ToUpper(value)
-	return (words > 1 || isUncased || MentionsGivenName(value)) && words <= wordsMax && IsWords(value) && !HasDigit(value) &&
-		!SuggestsNoPerson(value) && !MentionsDevice(value) && !MentionsTrouble(value) && !IsPossession(value)
-}
-
-// IsDottedLogin reports whether a value is a login such as eva.kern or CORP\ekern.
-func IsDottedLogin(value string) bool { return dottedLogin.MatchString(value) }

@@ -2,8 +2,6 @@
 package shape
 
 import (
-	"net"
-	"net/netip"
 	"regexp"
 	"slices"
 	"strconv"
@@ -62,7 +60,6 @@ var (
 	email     = regexp.MustCompile(`^[^@\s]+@[^@\s]+\.[^@\s]+$`)
 	number    = regexp.MustCompile(`^-?\d+([.,]\d+)*$`)
 	phone     = regexp.MustCompile(`^[+(]*\d[\d ()./-]{5,}( ?(x|ext\.?) ?\d+)?$`)
-	locator   = regexp.MustCompile(`(?i)^(https?:/|/\w+)/\S+$|^(ou|dc)=`)
 	shortCode = regexp.MustCompile(`^\pL{0,2}([-\d][-\d./]*\pL{0,2})?$`)
 	guid      = regexp.MustCompile(`^\{?[\da-fA-F-]{32,36}\}?$`)
 )
@@ -81,31 +78,14 @@ func HasDigit(value string) bool { return strings.ContainsFunc(value, unicode.Is
 
 // IsDate reports whether a value is written as a date. A spreadsheet's day number could be any number, and is not.
 func IsDate(value string) bool {
-	var evidence dates.Evidence
-	evidence.Add(value)
 	_, err := strconv.ParseFloat(value, 64)
-	return evidence.Invalid == "" && err != nil
-}
-
-// IsIP reports whether a value is an IP address.
-func IsIP(value string) bool {
-	_, err := netip.ParseAddr(value)
-	return err == nil
-}
-
-// IsMAC reports whether a value is a MAC address with separators.
-func IsMAC(value string) bool {
-	_, err := net.ParseMAC(value)
-	return err == nil && strings.ContainsAny(value, ":-.")
+	return err != nil && dates.IsReadable(value)
 }
 
 // IsWords reports whether a value can be a name or a text, unlike a number, a date or a database's id.
 func IsWords(value string) bool {
 	return strings.ContainsFunc(value, unicode.IsLetter) && !guid.MatchString(value) && !IsDate(value)
 }
-
-// IsSentence reports whether a value has at least four words.
-func IsSentence(value string) bool { return strings.Count(value, " ") >= 3 && IsWords(value) }
 
 // IsShortCode reports whether a value is a number or a code such as B2, which has no word in it.
 func IsShortCode(value string) bool { return shortCode.MatchString(value) }
@@ -118,9 +98,6 @@ func IsPeriod(value string) bool { return period.MatchString(value) }
 
 // IsGUID reports whether a value is a database's id of 32 hexadecimal digits.
 func IsGUID(value string) bool { return guid.MatchString(value) }
-
-// IsLocator reports whether a value is a web address, a path or a place in a directory, which programs write beside names and texts.
-func IsLocator(value string) bool { return locator.MatchString(value) }
 
 var webAddress = regexp.MustCompile(`(?i)^(https?://|www\.)\S+$`)
 

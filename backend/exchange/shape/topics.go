@@ -21,13 +21,6 @@ var (
 	MentionsDevice = mentions(`laptop laptops notebook desktop desktops pc workstation computer computers server servers monitor printer
 		scanner switch router firewall ups tablet projector smartphone iphone ipad macbook imac thinkpad latitude optiplex elitebook
 		dell hp hpe lenovo cisco asus acer juniper drucker rechner bildschirm ordinateur imprimante serveur`)
-	MentionsMaker   = mentions(`dell hp hpe lenovo cisco asus acer juniper apple samsung microsoft lg canon epson brother fujitsu`)
-	MentionsSystem  = mentions(`windows macos linux ubuntu debian centos rhel ios ipados android chromeos esxi`)
-	MentionsTrouble = mentions(`not cannot can unable error errors fail fails failed failing failure broken down slow issue issues problem
-		crash crashes crashing jam jams jammed reset password login access vpn wifi printer email outlook install request please help need
-		needs locked outage ticket incident case drops flickers stuck missing nicht kein keine fehler defekt storung drucker passwort bitte
-		pas panne erreur impossible`)
-	MentionsSalutation = mentions(`mr mrs ms miss mx herr frau mme`)
 )
 
 // mentions returns a test for whether a value contains one of the words of a list.
@@ -39,9 +32,4 @@ func mentions(list string) func(string) bool {
 			return found
 		})
 	}
-}
-
-// IsThing reports whether a name is that of a company or a device, or a code, and so not that of a person.
-func IsThing(name string) bool {
-	return MentionsCompany(name) || MentionsDevice(name) || IsPossession(name) || HasDigit(name) && !strings.ContainsAny(name, " @")
 }

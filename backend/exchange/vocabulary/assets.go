@@ -1,12 +1,9 @@
 package vocabulary
 
-import (
-	"slices"
-	"strings"
-)
+import "slices"
 
 // assetHeadings maps the headings of asset tables to fields.
-var assetHeadings = indexSynonyms(map[string]string{
+var assetHeadings = indexHeadings(map[string]string{
 	CreatedAt: `created, created at, date created, date de création, erstellt, erstellt am`,
 	ChangedAt: `updated, updated at, last update, last updated, last inventory, dernière modification, geändert, letzte änderung`,
 	"name": `name, item name, asset name, device name, computer name, hostname, host name, device, computer,
@@ -18,7 +15,7 @@ var assetHeadings = indexSynonyms(map[string]string{
 	"serial":       `serial number, device serial number, serial, serial no, s/n, sn, service tag, numéro de série, seriennummer`,
 	"manufacturer": `manufacturer, brand, make, vendor, fabricant, marque, hersteller`,
 	"model":        `model, model name, product, modèle, modell`,
-	"location":     `location, checked out to location, default location, place, room, building, site, lieu, standort, ort, raum`,
+	"location":     `location, checked out to location, default location, place, room, floor, building, site, gebäude, etage, lieu, standort, ort, raum`,
 	"user": `user, assigned to, checked out to, used by, assigned user, holder, utilisateur,
 		checked out to username, checked out to first name, checked out to last name, checked out to email`,
 	"supplier":     `supplier, reseller, fournisseur, lieferant`,
@@ -35,11 +32,13 @@ var assetHeadings = indexSynonyms(map[string]string{
 	"own_mac_address": `mac, mac address, adresse mac`,
 
 	"own_operating_system": `operating system, os, operating system name, système d'exploitation, betriebssystem`,
-}, eastAsianAssetHeadings)
+})
 
-// preferredHeadings outrank other columns for the same field in tables of assets and supplies. For example, the location that a device
-// is checked out to is its actual location.
-var preferredHeadings = []string{"checkout type", "checked out to location", "item name", "remaining", "avail"}
+// preferredHeadings outrank other columns for the same field. For example, the location that a device is checked out to is its actual
+// location.
+var preferredHeadings = []string{
+	"checkout type", "checked out to location", "item name", "remaining", "avail", "requested for", "opened for", "on behalf of",
+}
 
 // IsPreferred reports whether a column outranks others that map to the same field.
 func IsPreferred(heading string) bool { return slices.Contains(preferredHeadings, Normalise(heading)) }
@@ -56,12 +55,7 @@ func IsFallback(kind, heading string) bool {
 }
 
 // IsAssetState reports whether a word is a status that assets have.
-func IsAssetState(word string) bool { return assetStates[englishValues(Normalise(word))] != "" }
-
-// IsOnlyTicketState reports whether a word is a status that tickets have and assets do not.
-func IsOnlyTicketState(word string) bool {
-	return states[englishValues(Normalise(word))] != "" && !IsAssetState(word) && englishValues(Normalise(word)) != "new"
-}
+func IsAssetState(word string) bool { return assetStates[Normalise(word)] != "" }
 
 // assetStates maps words to asset states.
 var assetStates = indexSynonyms(map[string]string{
@@ -95,7 +89,7 @@ var classes = indexSynonyms(map[string]string{
 	"phone": `phone, phones, smartphone, smartphones, mobile phone, mobile phones, cell phone, voip phones, handy,
 		handys, mobiltelefon, telefone, téléphone, téléphones, mobile, mobile device, iphone`,
 	"server": `server, servers, rack server, rack mount chassis, blade, serveur, serveurs`,
-	"virtual_machine": `virtual machine, virtual machines, vm, vms, machine virtuelle, vmware, kvm, virtualbox, hyper-v,
+	"virtual_machine": `virtual machine, virtual machines, vm, vms, machine virtuelle, vmware, virtualbox, hyper-v,
 		virtual server`,
 	"network_device": `network, networking, network device, network devices, network equipment, switch, switches, router,
 		routers, firewall, firewalls, netzwerk, netzwerkgeräte, réseau, matériel réseau, load balancer, modem`,
@@ -107,60 +101,3 @@ var classes = indexSynonyms(map[string]string{
 	"other": `other, others, misc, miscellaneous, accessories, accessory, sonstiges, sonstige, zubehör, andere, autre,
 		autres, divers`,
 })
-
-// Part is the part of a person's details that a column holds, when several columns describe one person.
-type Part string
-
-// The parts.
-const (
-	Whole   Part = "" // the name as people say it
-	Login   Part = "login"
-	Given   Part = "given"
-	Surname Part = "surname"
-	Address Part = "address"
-
-	Principal     Part = "principal" // a login that is the address too, unless another column has that
-	SurnamePrefix Part = "prefix"    // such as "van der"
-	SecondSurname Part = "second"
-)
-
-// IsOfName reports whether a part is the first or the last name.
-func (p Part) IsOfName() bool { return p == Given || p == Surname }
-
-// IsPrincipalName reports whether a heading announces the user principal names of a directory.
-func IsPrincipalName(heading string) bool {
-	return strings.HasSuffix(compact(heading), "upn") || strings.HasSuffix(compact(heading), "principalname")
-}
-
-// PartOf returns whether a column holds a person's login, first name, last name, email address or, by default, whole name. tool is the
-// program that exported the table: in GLPI's tables, the "User" column holds the login.
-func PartOf(tool, heading string) Part {
-	plain := compact(InEnglish(WithoutRemark(heading)))
-	switch rest, _ := AfterNoun("person", plain); rest {
-	case "first", "fname":
-		return Given
-	case "last", "lname", "sn":
-		return Surname
-	case "surnameprefix":
-		return SurnamePrefix
-	case "secondsurname":
-		return SecondSurname
-	}
-	for _, part := range []struct {
-		Part
-		words []string
-	}{
-		{Login, []string{"username", "login", "benutzername", "identifiant"}},
-		{Given, []string{"firstname", "givenname", "forename", "vorname", "prenom"}},
-		{Surname, []string{"lastname", "surname", "familyname", "nachname", "nomdefamille"}},
-		{Address, []string{"email", "emailaddress", "mailid", "upn", "principalname", "usernames", "courriel"}},
-	} {
-		if slices.ContainsFunc(part.words, func(word string) bool { return strings.HasSuffix(plain, word) }) {
-			return part.Part
-		}
-	}
-	if tool == GLPI && (plain == "user" || plain == "utilisateur") {
-		return Login
-	}
-	return Whole
-}

@@ -47,12 +47,6 @@ func ParseActive(heading, word string) (active, known bool) {
 	if meaning := activeWords[Normalise(word)]; meaning != "" {
 		return meaning == "yes", true
 	}
-	words := Words(word)
-	if len(words) > 1 && !slices.ContainsFunc(words, func(part string) bool { return slices.Contains(hedges, part) }) {
-		if meaning := activeWords[words[0]] + activeWords[words[len(words)-1]]; meaning == "yes" || meaning == "no" {
-			return meaning == "yes", true // as in "Voluntarily terminated"
-		}
-	}
 	heading = compact(heading)
 	if flags, err := strconv.Atoi(word); err == nil && heading == "useraccountcontrol" {
 		const accountDisabled = 2
@@ -134,3 +128,10 @@ var worldRegions = compactSet(`emea, apac, apj, latam, eu, europe, anz`)
 
 // IsWorldRegion reports whether a value is a region beside which "NA" means North America.
 func IsWorldRegion(value string) bool { return worldRegions[compact(value)] }
+
+// hedges deny or postpone what the other words say, as in "not resolved" and "to be disposed".
+var hedges = compactSet(`not, no, non, never, t, un, re, pre, to, be, for, ready, almost, partially, partly, soon, will, if, or, until,
+	before, after, was, need, needs, nicht, kein, keine, zu, zur, fast, teilweise, wird`)
+
+// IsHedge reports whether a normalised word denies or postpones what the words beside it say.
+func IsHedge(word string) bool { return hedges[word] }

@@ -8,14 +8,14 @@ import (
 
 // governanceHeadings maps the headings of risk registers and access lists to fields, by kind.
 var governanceHeadings = map[string]map[string]string{
-	"risk": indexSynonyms(map[string]string{
+	"risk": indexHeadings(map[string]string{
 		Number: `risk id, risk no, risiko id, risiko nr`, "title": `risk, risk name, risk title, risiko`,
 		"description": `risk description, risikobeschreibung`,
 		"owner":       `risk owner, risikoeigner`, "likelihood": `probability, wahrscheinlichkeit`,
 		"risk_impact": `severity, auswirkung, schadenshöhe, schadensausmaß, gravité, gravedad, gravidade, severidad, severidade`,
 		"review_on":   `review date, next review, wiedervorlage`,
 	}),
-	"access": indexSynonyms(map[string]string{
+	"access": indexHeadings(map[string]string{
 		"access_holder": `name, user, employee, email, e-mail, benutzer, mitarbeiter`,
 		"of_right":      `permission, entitlement, access right, berechtigung`,
 		"valid_until":   `expires, expiry date, befristet bis`,

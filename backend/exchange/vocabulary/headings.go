@@ -15,7 +15,7 @@ const (
 )
 
 // ticketHeadings maps the headings of ticket tables to fields.
-var ticketHeadings = indexSynonyms(map[string]string{
+var ticketHeadings = indexHeadings(map[string]string{
 	Number: `number, issue key, ticket number, ticket id, ticketnumber, #, id, nr, no, key, nummer, ticketnummer, ticket nr, ticket no, ticket #, numéro, numéro de ticket, n°, vorgangsnummer, incident number,
 		störungsnummer, request id, case number, reference, ref`,
 	CreatedAt: `created, created at, created on, created time, created date, opened, opened at, date created, opening date, open date, date d'ouverture, date de création, créé le, ouvert le, erstellt,
@@ -34,13 +34,13 @@ var ticketHeadings = indexSynonyms(map[string]string{
 	"subcategory": `subcategory, sub-category, sub-category l1, subcategory 1, unterkategorie, sous-catégorie`,
 	"channel":     `source, channel, contact type, create channel, kanal, quelle, eingangskanal, canal, source de la demande, request source`,
 	"caller": `caller, caller id, reporter, requester, requester - requester, demandeur, demandeur - demandeur, from, full name, customer, kunde, melder, anrufer, gemeldet von, wer, who, requested by,
-		opened for, client, appelant, contact, contact name, requester name, reported by, user, benutzer, anwender, name, utilisateur`,
+		opened for, requested for, on behalf of, client, appelant, contact, contact name, requester name, reported by, user, benutzer, anwender, name, utilisateur`,
 	"assignee": `assigned to, assignee, agent, owner, agent assigned, assigned to - technician, attribué à - technicien, bearbeiter, zuständig, zugewiesen an, techniker, technicien, attribué à, agent name,
 		bearbeitet von, verantwortlich, besitzer, technician`,
 	"team": `assignment group, group, team, team assigned, department, gruppe, groupe, abteilung, équipe,
 		assigned to - technician group, attribué à - groupe de techniciens, zuständige gruppe, queue`,
 	"service": `service, business service, dienst, service offering`,
-	"location": `location, ort, lieu, raum, room, place, gebäude, building, site, standort, office, branch, branch office,
+	"location": `location, ort, lieu, raum, room, place, gebäude, building, floor, etage, stockwerk, site, standort, office, branch, branch office,
 		niederlassung, filiale, campus, agence`,
 	"tags":     `tags, labels, tag, label, schlagworte, schlagwörter, stichwörter, stichworte, étiquettes, mots-clés`,
 	"watchers": `watchers, watch list, beobachter, observateurs, observateur, interesados, cc, watcher, custom field (request participants)`,
@@ -55,10 +55,10 @@ var ticketHeadings = indexSynonyms(map[string]string{
 		resolution information, resolution details, resolution description, resolution summary`,
 	"resolution_code": `resolution, close code, resolution code, closure code, lösungscode`,
 	"hold_reason":     `hold reason, on hold reason, wartegrund`,
-}, eastAsianTicketHeadings)
+})
 
 // personHeadings maps the headings of tables of people to fields.
-var personHeadings = indexSynonyms(map[string]string{
+var personHeadings = indexHeadings(map[string]string{
 	"title": `name, full name, display name, anzeigename, nom, nom complet, vollständiger name, employee, mitarbeiter`,
 	"login": `login, username, user name, user id, benutzername, anmeldename, identifiant, account, konto, samaccountname`,
 	"email": `email, e-mail, mail, e-mail address, email address, e-mail-adresse, courriel, adresse e-mail`,
@@ -68,12 +68,13 @@ var personHeadings = indexSynonyms(map[string]string{
 	"superior": `manager, manager email, reports to, line manager, reporting manager, reporting to, direct manager,
 		manager user principal name, manager upn, manager name, manager display name,
 		jefe, gestor, supervisor, vorgesetzter, vorgesetzte, führungskraft`,
-}, eastAsianPersonHeadings)
+})
 
 // Headings returns the fields that a heading may name in tables of the kind, the likeliest first. The caller checks which of them the
 // kind has.
 func Headings(kind, heading string) []string {
-	plain, german := Respell(heading), germanFields()[Normalise(heading)]
+	plain := compact(heading)
+	german := germanFields()[plain]
 	switch kind {
 	case "incident", "request":
 		return append(listOrNil(ticketHeadings[plain]), german...)
@@ -84,7 +85,7 @@ func Headings(kind, heading string) []string {
 	case "supply":
 		return slices.Concat(listOrNil(supplyHeadings[plain]), german, otherFields()[plain], listOrNil(ticketHeadings[plain]))
 	case "location":
-		if plain == "location name" {
+		if plain == "locationname" {
 			return listOrNil("title")
 		}
 	}
@@ -113,85 +114,14 @@ func RankOfTime(heading string) int {
 }
 
 // dueHeadings are the headings of columns with the SLA due date from the source tool.
-var dueHeadings = indexSynonyms(
+var dueHeadings = indexHeadings(
 	map[string]string{
 		"due": `due, due at, due by, due by time, due date, sla due date, sla due at, deadline, escalation at, escalated at, time to resolve, time to own, internal time to resolve, internal time to own,
 	fällig, fällig am, frist, fälligkeit, échéance, date d'échéance, temps de résolution, temps de prise en charge`,
-	},
-	eastAsianDue,
-)
+	})
 
 // IsDue reports whether a column holds the due date of tickets.
-func IsDue(heading string) bool { return dueHeadings[Respell(heading)] != "" }
-
-// IsProgress reports whether a column of GLPI holds a due date with the share of the time that has passed.
-func IsProgress(heading string) bool {
-	return strings.Contains(heading, "+ Progr") || strings.Contains(heading, "+ Fortschritt")
-}
-
-// tools lists the recognised tools, each with a combination of headings that only it exports.
-var tools = []struct {
-	name     string
-	headings []string
-}{
-	{"jira", []string{"issue key", "issue id"}},
-	{"jira", []string{"issue key", "project key"}},
-	{ServiceNow, []string{"number", "short description"}},
-	{GLPI, []string{"id", "requester requester"}},
-	{GLPI, []string{"id", "demandeur demandeur"}},
-	{GLPI, []string{"id", "solicitante solicitante"}},
-	{GLPI, []string{"id", "requerente requerente"}},
-	{GLPI, []string{"id", "richiedente richiedente"}},
-	{GLPI, []string{"id", "aanvrager aanvrager"}},
-	{GLPI, []string{"entity", "serial number", "inventory number"}},
-	{GLPI, []string{"entite", "numero de serie", "numero d inventaire"}},
-	{"osticket", []string{"ticket number", "help topic"}},
-	{freshdesk, []string{"ticket id", "agent interactions"}},
-	{"zammad", []string{"#", "create channel"}},
-	{"snipe-it", []string{"asset tag"}},
-}
-
-// Jira keeps its texts in a wiki markup of its own.
-const Jira = "jira"
-
-// ServiceNow gives the names of custom columns the prefix "u_".
-const ServiceNow = "servicenow"
-
-// GLPI exports the columns that its user has chosen for a list.
-const GLPI = "glpi"
-
-const freshdesk = "freshdesk"
-
-// Tool returns the tool that exports tables with these headings, or "".
-func Tool(headings []string) string {
-	plain := normaliseAll(headings)
-	for _, heading := range plain {
-		plain = append(plain, englishHeadings(heading))
-	}
-	for _, tool := range tools {
-		all := true
-		for _, heading := range tool.headings {
-			all = all && slices.Contains(plain, heading)
-		}
-		if all {
-			return tool.name
-		}
-	}
-	return ""
-}
-
-// WritesPlainText reports whether a tool's texts are plain unless they are HTML. Snipe-IT's notes and Holdfast's own texts are Markdown.
-func WritesPlainText(tool string) bool {
-	return slices.Contains([]string{ServiceNow, "osticket", "zammad", GLPI, freshdesk}, tool)
-}
-
-// toolHeadings lists, by tool, the headings that have a special meaning in its tables.
-var toolHeadings = map[string]map[string]string{
-	Jira: {"resolution": "resolution_code"},
-}
-
-// ToolHeading returns the field that a heading names in one tool's tables only, or "".
-func ToolHeading(tool, heading string) string { return toolHeadings[tool][Normalise(heading)] }
+func IsDue(heading string) bool { return dueHeadings[compact(heading)] != "" }
 
 // commonListHeadings are the columns other than fields that Holdfast's export of any list can have.
 var commonListHeadings = indexSynonyms(map[string]string{
@@ -201,3 +131,66 @@ var commonListHeadings = indexSynonyms(map[string]string{
 
 // IsCommonListHeading reports whether a column can appear in Holdfast's export of any list.
 func IsCommonListHeading(heading string) bool { return commonListHeadings[Normalise(heading)] != "" }
+
+// bodyHeadings name the description in tables that have no column called so.
+var bodyHeadings = compactSet(`body, text, content, message, ticket body, message body, mail body, email body, issue description,
+	problem description, request description, ticket description, inhalt, nachricht, contenu, corps, texte`)
+
+// IsBody reports whether a column may hold the description.
+func IsBody(heading string) bool { return bodyHeadings[compact(heading)] }
+
+// IsRegion reports whether a column called "State" is part of a postal address, and so is not a status.
+func IsRegion(headings []string, column int) bool {
+	if column == 0 || Normalise(headings[column]) != "state" || Normalise(headings[column-1]) != "city" {
+		return false
+	}
+	return hasAny(normaliseAll(headings), "country", "zip", "postal code", "status")
+}
+
+func normaliseAll(headings []string) []string {
+	normalised := make([]string, len(headings))
+	for i, heading := range headings {
+		normalised[i] = Normalise(heading)
+	}
+	return normalised
+}
+
+// hasAny reports whether any of the normalised headings is among wanted.
+func hasAny(normalised []string, wanted ...string) bool {
+	return slices.ContainsFunc(normalised, func(heading string) bool { return slices.Contains(wanted, heading) })
+}
+
+// ambiguousHeadings lists, by kind, the synonyms that lists use for different things. The empty kind stands for all.
+var ambiguousHeadings = map[string]map[string]bool{
+	"":         compactSet(`value`),
+	"incident": compactSet(`department, abteilung`),
+	"request":  compactSet(`department, abteilung`),
+	"asset":    compactSet(`vendor, date`),
+	"person":   compactSet(`user id, role, rolle, group`),
+	"contract": compactSet(`date, client, customer, company`),
+}
+
+// IsAmbiguous reports whether a heading names a field of the kind that its author may well not have meant.
+func IsAmbiguous(kind, heading string) bool {
+	return ambiguousHeadings[""][compact(heading)] || ambiguousHeadings[kind][compact(heading)]
+}
+
+// otherMeanings gives, by field and heading, the field that is meant if the values do not suit the first.
+var otherMeanings = map[string]map[string]string{
+	"login":           {"userid": "employee_number"},
+	"roles":           {"role": "job_title", "rolle": "job_title"},
+	"name":            {"name": "user"},
+	"title":           {"problem": "links"},
+	"resolution_code": {"resolution": "resolution_text"},
+	TicketKind:        {"type": "category", "typ": "category", "art": "category", "tickettype": "category", "issuetype": "category"},
+}
+
+// OtherMeaning returns the second field that a heading may name besides field, or "".
+func OtherMeaning(field, heading string) string { return otherMeanings[field][compact(heading)] }
+
+// IsKnownHeading reports whether a text is a usual heading in the lists of any kind.
+func IsKnownHeading(text string) bool {
+	plain := compact(text)
+	return ticketHeadings[plain]+personHeadings[plain]+assetHeadings[plain]+supplyHeadings[plain]+dueHeadings[plain] != "" ||
+		len(otherFields()[plain])+len(germanFields()[plain]) > 0 || IsNamePart(text) || weakHeadings()[[2]string{"", plain}] != nil
+}

@@ -19,7 +19,7 @@ var nearMatches = map[string]map[string]bool{
 // IsNearMatch reports whether a known word is no exact synonym of its choice, as "Scanner" is of a printer. Neither is a status that is
 // known only by its first word, such as "Closed by customer".
 func IsNearMatch(field, word string) bool {
-	plain := englishValues(Normalise(word))
+	plain := Normalise(word)
 	joined := strings.ReplaceAll(plain, " ", "")
 	return nearMatches[field][joined] || nearMatches[field][compact(word)] ||
 		field == "status" && !strings.HasSuffix(joined, strings.ReplaceAll(knownState(plain), " ", ""))

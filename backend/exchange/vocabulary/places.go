@@ -16,29 +16,18 @@ type PlacePart struct {
 	IsKnown    bool
 	IsStreet   bool
 	IsNumber   bool // of the house, which is written beside the street
-	IsVague    bool // the heading suits a site as well as a room
 	NeedsLabel bool // its values may be bare numbers
 }
 
 // placeWords lists the parts of a location from the general to the specific, each with the words of its headings.
 var placeWords = [][2]string{
-	{"country", "country countrycode land pais pays paese страна"},
-	{"region", "region state province county bundesland provincia estado uf регион"},
-	{"postcode", "zip zipcode postcode postal plz postleitzahl cep cap cp"},
-	{"city", "localidad city town stadt ciudad cidade ville citta plaats woonplaats municipio город"},
-	{"site", `site campus branch datacenter datacentre dc facility plant standort niederlassung sede unidade filial sucursal vestiging agence
-		werk filiale etablissement sitio sito stabilimento филиал`},
-	{"street", "address street addr adresse anschrift strasse direccion calle endereco rua rue indirizzo adres straat адрес"},
-	{"location", "location place ort lieu ubicacion localizacao local locatie emplacement"},
-	{"office", "office"},
-	{Building, "building bldg block gebaude edificio predio bloco batiment immeuble haus bloque palazzina gebouw budynek здание корпус"},
-	{"floor", "floor level etage stockwerk piso planta andar piano verdieping geschoss stock niveau nivel pavimento livello pietro этаж"},
-	{"area", "area zone zona wing flugel aile ala ward sublocation sub"},
-	{"room", `room suite raum zimmer buro sala salle aula oficina bureau piece despacho
-		stanza ufficio kamer ruimte lokaal pokoj кабинет комната`},
-	{"row", "row aisle"},
-	{"rack", "rack cabinet schrank armario baie"},
-	{"position", "position desk seat cubicle shelf slot bin platz"},
+	{"country", "country land"}, {"region", "region state province county bundesland"},
+	{"postcode", "zip zipcode postcode postal plz postleitzahl"}, {"city", "city town stadt"},
+	{"site", "site campus branch datacenter datacentre facility plant standort niederlassung werk filiale"},
+	{"street", "address street addr adresse anschrift strasse"}, {"location", "location place ort"}, {"office", "office"},
+	{Building, "building bldg block gebaude haus"}, {"floor", "floor level etage stockwerk geschoss"},
+	{"area", "area zone wing flugel ward"}, {"room", "room suite raum zimmer buro"}, {"row", "row aisle"},
+	{"rack", "rack cabinet schrank"}, {"position", "position desk seat shelf slot platz"},
 }
 
 // postalOrder lists the parts of an address as they are written.
@@ -76,7 +65,6 @@ func PartOfPlace(heading string, isPostal bool) PlacePart {
 	}
 	part := PlacePart{
 		Name: name, Rank: rank, IsKnown: name != "", IsStreet: name == "street",
-		IsVague: name == "location" || name == "office",
 	}
 	if headingNumber.MatchString(heading) || name == "street" && numberWords[words[len(words)-1]] {
 		part.Name = ""
@@ -89,7 +77,7 @@ func PartOfPlace(heading string, isPostal bool) PlacePart {
 		if part.IsStreet && laterLine.MatchString(heading) {
 			part.Rank++
 		}
-		part.IsVague, part.NeedsLabel = false, at >= 0 && at < slices.Index(postalOrder, "street")
+		part.NeedsLabel = at >= 0 && at < slices.Index(postalOrder, "street")
 		return part
 	}
 	rankOf := func(wanted string) int {
@@ -100,13 +88,6 @@ func PartOfPlace(heading string, isPostal bool) PlacePart {
 	}
 	part.NeedsLabel = name != "" && rank >= rankOf(Building)
 	return part
-}
-
-// IsFrenchRoom reports whether a heading is "Local" beside French ones. In Portuguese and Spanish, that word means any place.
-func IsFrenchRoom(heading string, all []string) bool {
-	return slices.Contains(Words(heading), "local") && slices.ContainsFunc(Words(strings.Join(all, " ")), func(word string) bool {
-		return word == "immeuble" || word == "batiment" || word == "etage" || word == "niveau"
-	})
 }
 
 // PlaceLabel returns the word of a heading that goes before a number, such as "Room" for "Room No.".

@@ -1,49 +1,17 @@
 package vocabulary
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 )
-
-// knownHeadings maps each known heading, with and without its spaces, to its normalised form.
-var knownHeadings = sync.OnceValue(func() map[string]string {
-	all := slices.Collect(maps.Keys(otherFields()))
-	for _, index := range []map[string]string{ticketHeadings, personHeadings, assetHeadings, supplyHeadings, dueHeadings} {
-		all = slices.AppendSeq(all, maps.Keys(index))
-	}
-	slices.Sort(all)
-	known := map[string]string{}
-	for _, heading := range all {
-		known[strings.ReplaceAll(heading, " ", "")] = heading
-	}
-	for _, heading := range all {
-		known[heading] = heading
-	}
-	return known
-})
-
-// Respell normalises a heading, and gives a known one its usual spaces: "SerialNumber" and "SERIALNUMBER" become "serial number".
-func Respell(heading string) string {
-	plain := Normalise(heading)
-	for _, form := range []string{plain, strings.ReplaceAll(plain, " ", "")} {
-		if known, is := knownHeadings()[form]; is {
-			return known
-		}
-	}
-	return englishHeadings(plain)
-}
 
 // Joined returns a heading in a form that is the same for any casing and joining of its words.
 func Joined(heading string) string { return compact(heading) }
 
 var (
 	wordBoundary = regexp.MustCompile(`(\p{Ll})(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll})`)
-	// legend matches a scale that ends a heading without brackets, such as "1-5" or "1=Low 2=High".
-	legend = regexp.MustCompile(`\s(\d ?(-+|–|to) ?\d+$|\d ?[-–=:] ?\pL.*\d ?[-–=:] ?\pL.*)`)
-	remark = regexp.MustCompile(`[(\[（【].*`)
+	remark       = regexp.MustCompile(`[(\[（【].*`)
 )
 
 // Words returns the normalised words of a heading, also if only their capitals separate them.
@@ -56,14 +24,14 @@ func WithoutRemark(heading string) string {
 	if !strings.ContainsAny(heading, "([（【") {
 		return heading
 	}
-	return remark.ReplaceAllString(gender.ReplaceAllString(heading, ""), "")
+	return remark.ReplaceAllString(heading, "")
 }
 
 // kindNouns are the words by which headings refer to the records of each kind.
 var kindNouns = map[string]string{
-	"incident": "ticket incident inc issue case caso complaint bug", "request": "request ticket", "problem": "problem",
+	"incident": "ticket incident inc issue case complaint bug", "request": "request ticket", "problem": "problem",
 	"change": "changerequest change rfc",
-	"person": "employee emp staff user person member worker 员工 員工 社員 従業員", "contract": "contract agreement vertrags",
+	"person": "employee emp staff user person member worker", "contract": "contract agreement vertrags",
 	"team":     "team group department dept",
 	"asset":    "asset device dev computer equipment hardware machine host server laptop printer pc vm ci item system",
 	"supplier": "supplier vendor company contractor provider lieferanten lieferant firmen firma",
@@ -77,7 +45,7 @@ func HasNouns(kind string) bool { return kindNouns[kind] != "" }
 
 // AfterNoun returns the rest of a heading that begins with a word for the kind, joined: "status" for an incident's "Ticket Status".
 func AfterNoun(kind, heading string) (rest string, found bool) {
-	joined := compact(InEnglish(WithoutRemark(heading)))
+	joined := compact(WithoutRemark(heading))
 	for noun := range strings.FieldsSeq(kindNouns[kind]) {
 		if rest, found = strings.CutPrefix(joined, noun); found {
 			if len(rest) > 1 && rest[0] == 's' && slices.Index(Words(heading), noun+"s") == 0 { // as in "employeesFirstName"
@@ -92,88 +60,59 @@ func AfterNoun(kind, heading string) (rest string, found bool) {
 // IsIdentifier reports whether a heading announces the numbers of a kind's records, as "Change ID" does.
 func IsIdentifier(kind, heading string) bool {
 	rest, found := AfterNoun(kind, heading)
-	if first, noun, has := strings.Cut(Normalise(heading), " "); !found && has && numberWords[first] { // as in "N° de ticket"
-		return slices.Contains(strings.Fields(kindNouns[kind]), translationKey(headingWords(noun)))
+	if first, noun, has := strings.Cut(Normalise(heading), " "); !found && has && numberWords[first] { // as in "Nr. Ticket"
+		return slices.Contains(strings.Fields(kindNouns[kind]), noun)
 	}
 	return found && numberWords[rest]
 }
 
 var numberWords = compactSet(`id, n, no, nr, nro, num, number, numero, nummer, nomor, #, cod, code, codigo, ref, reference`)
 
-// Shortenings returns a heading without more and more of the words that only qualify it: "Ticket priority level (1-5)" ends as "priority".
-func Shortenings(kind, heading string) []string {
-	heading = coreOf(legend.ReplaceAllString(heading, ""))
-	rest, found := AfterNoun(kind, heading)
-	if found && (rest == "" || rest == "s" && kind == "person") {
-		return []string{"name"}
-	}
-	forms := []string{compact(WithoutRemark(heading)), rest}
-	for _, qualifier := range []string{"primary", "current", "assigned", "work", "business", "total", "installed"} {
-		rest = strings.TrimPrefix(rest, qualifier)
-	}
-	forms = append(forms, rest)
-	for _, qualifier := range []string{"name", "level", "text", "size", "utc", "gb", "mb", "tb"} {
-		rest = strings.TrimSuffix(rest, qualifier)
-	}
-	return slices.Compact(append(forms, rest, strings.TrimSuffix(rest, "s")))
+// IsNoun reports whether a normalised word names the records of a kind.
+func IsNoun(kind, word string) bool {
+	return word != "" && strings.Contains(" "+kindNouns[kind]+" ", " "+word+" ")
 }
 
-// kindStems are the words that point to a kind wherever they stand in a heading or a file name. Contracts have suppliers, and licences
-// have both, which gives the order.
+// IsKeyHeading reports whether a heading ends with a word such as "ID" or "No.".
+func IsKeyHeading(heading string) bool {
+	words := Words(heading)
+	return len(words) > 0 && numberWords[words[len(words)-1]]
+}
+
+// fillers lists the words of a heading that add nothing to the name of a field, by the type of its values. The empty type stands for all.
+var fillers = map[string]map[string]bool{
+	"":       compactSet(`of, the, in, current, u, s, der, des`),
+	"time":   compactSet(`date, time, datetime, timestamp, at, on, datum, zeit, uhrzeit, am, dd, mm, yy, yyyy, tt, jj, jjjj, hh, ss`),
+	"money":  compactSet(`total, amount, per, euro, euros, betrag`),
+	"choice": compactSet(`level, label, name, stufe`),
+	"person": compactSet(`name, full, display, first, last, given, surname, email, e, mail, address, upn, principal, user, username, login`),
+}
+
+// IsFiller reports whether a normalised word is among the fillers of a type.
+func IsFiller(valueType, word string) bool { return fillers[valueType][word] }
+
+var vagueHeadings = compactSet(`name, title, date, type, id, no, number, from, to, source, value, user, contact, tag, text, start, end`)
+
+// IsVague reports whether a heading says too little to suggest its field after other words, as "name" does in "Project name".
+func IsVague(heading string) bool { return vagueHeadings[compact(heading)] }
+
+// kindStems are the beginnings of the words by which the name of a file or sheet says what it lists.
 var kindStems = [][2]string{
-	{"licence", "licen lizenz seats"}, {"contract", "contract contrat vertrag agreement renew award"},
-	{"change", "change rollback backout"},
-	{"supplier", "supplier vendor lieferant proveedor fornecedor fournisseur"}, {"asset", "asset inventar"},
-	{"supply", "stock reorder"}, {"incident", "ticket incident"},
+	{"licence", "licen lizenz subscription"}, {"contract", "contracts vertrag agreement"}, {"change", "change"},
+	{"supplier", "supplier vendor lieferant"}, {"problem", "problems probleme"}, {"risk", "risk risik"},
+	{"asset", "asset inventar inventory device computer hardware laptop server gerate rechner"},
+	{"supply", "consumable supplies verbrauchs"}, {"incident", "ticket incident storung"}, {"request", "requests anfragen"},
+	{"article", "article knowledge faq"}, {"person", "user employee staff people person benutzer mitarbeit"},
+	{"location", "location standorte rooms buildings raume"}, {"team", "teams"}, {"service", "services"},
 }
 
-// KindsMentioned returns the kinds that the words of a text point to.
-func KindsMentioned(text string) []string { return kindsByStems(text, kindStems) }
-
-func kindsByStems(text string, stemsByKind [][2]string) (kinds []string) {
-	words := " " + strings.ReplaceAll(strings.Join(Words(text), " "), "contractor", "supplier")
-	for _, stems := range stemsByKind {
+// KindsNamedIn returns the kinds that the words of a text name.
+func KindsNamedIn(text string) (kinds []string) {
+	words := " " + strings.ReplaceAll(strings.Join(Words(text), " ")+" ", "contract ", "contracts ")
+	for _, stems := range kindStems {
 		if slices.ContainsFunc(strings.Fields(stems[1]), func(stem string) bool { return strings.Contains(words, " "+stem) }) {
 			kinds = append(kinds, stems[0])
 		}
 	}
 	return kinds
-}
-
-// fileStems are further words that point to a kind in the name of a file, although headings use them in any list.
-var fileStems = [][2]string{
-	{"licence", "subscription software saas"}, {"supplier", "fornitor leverancier kreditor companies"}, {"problem", "problems"},
-	{"asset", "inventory inventaire device comput ordinateur hardware server laptop cmdb equip gerate autopilot hwid"},
-	{"supply", "inventory consumable supplies"},
-	{"incident", "issue helpdesk support chamado incidenc storung"}, {"request", "requests"}, {"article", "article knowledge faq"},
-	{"person", "user employe staff people person contact usuario utilisateur benutzer mitarbeiter empleado funcionario"},
-	{"person", "gebruiker medewerker werknemer utenti dipendenti colaborador bruker ansatte anvandare pracowni karyawan pegawai"},
-	{"asset", "printer impressora impresora imprimante drucker notebook monitor switches router workstation desktop pcs host machine"},
-	{"person", "员工 員工 社員 従業員 人员 用户 calısan calisan kullanıcı kullanici dolgozo munkatars"},
-	{"person", "сотрудник работник пользовател персонал співробітник працівник"}, {"supplier", "поставщик dostawc"},
-	{"asset", "оборудован компьютер инвентар техника sprzet"}, {"incident", "заявк инцидент обращени zgłosz"},
-	{"asset", "activos ativos patrimon materiel parc cihaz"},
-	{"incident", "cases calls bugs complaint reclam atendimento ocorrencia meldingen"},
-	{"location", "location standorte rooms buildings sites offices branches sucursal filiais filialen sedes agences"},
-	{"team", "teams groups departments"}, {"risk", "risk risco riesgo risque risiko risiken rischi risico"},
-	{"supplier", "company"}, {"service", "services"}, {"contract", "договора договоры контракты dogovor umowy"},
-}
-
-// KindsOfFile returns the kinds that the name of a file points to.
-func KindsOfFile(name string) []string {
-	return kindsByStems(name, slices.Concat(kindStems, fileStems))
-}
-
-// IsKnownHeading reports whether a text names a field of any kind.
-func IsKnownHeading(text string) bool {
-	return knownHeadings()[Respell(text)] != "" || IsNamePart(text)
-}
-
-// ResemblesHeading reports whether a text is a known heading, also in other words or with a remark, or ends like one.
-func ResemblesHeading(text string) bool {
-	if plain := Normalise(text); strings.HasSuffix(plain, " name") || strings.HasSuffix(plain, " id") {
-		return true
-	}
-	forms := Paraphrases(text)
-	return slices.ContainsFunc([]string{text, WithoutRemark(text), forms[0], forms[1]}, IsKnownHeading)
 }

@@ -1,5 +1,5 @@
-// Package vocabulary holds the synonyms that table imports recognise: column headings, and words for states, priorities, channels and
-// other choices, as other tools and people write them in seven European languages, Chinese, Japanese and Korean.
+// Package vocabulary holds what table imports know besides the fields' labels: the presets of other tools, and English and German
+// synonyms for headings and choices. It also has the French of GLPI.
 package vocabulary
 
 import (
@@ -42,28 +42,26 @@ func joinWords(text, separator string) string {
 	return plain.String()
 }
 
-// indexSynonyms inverts maps from a key to its comma-separated synonyms, so that each normalised synonym leads to its key. If several maps
-// have a synonym, the last wins.
-func indexSynonyms(languages ...map[string]string) map[string]string {
+// indexSynonyms inverts a map from a key to its comma-separated synonyms, so that each normalised synonym leads to its key.
+func indexSynonyms(lists map[string]string) map[string]string {
 	index := map[string]string{}
-	for _, lists := range languages {
-		for meaning, words := range lists {
-			for word := range strings.SplitSeq(words, ",") {
-				index[Normalise(word)] = meaning
-			}
+	for meaning, words := range lists {
+		for word := range strings.SplitSeq(words, ",") {
+			index[Normalise(word)] = meaning
 		}
 	}
 	return index
 }
 
-// indexAmbiguousSynonyms maps each synonym in the lists to all the keys that it may stand for. The lists are long, so the index is built
+// indexAmbiguousSynonyms maps each joined heading in the lists to all the keys that it may stand for. The lists are long, so the
+// index is built
 // at its first use and not at every start.
 func indexAmbiguousSynonyms(lists map[string]string) func() map[string][]string {
 	return sync.OnceValue(func() map[string][]string {
 		index := map[string][]string{}
 		for _, meaning := range slices.Sorted(maps.Keys(lists)) {
 			for word := range strings.SplitSeq(lists[meaning], ",") {
-				index[Normalise(word)] = append(index[Normalise(word)], meaning)
+				index[compact(word)] = append(index[compact(word)], meaning)
 			}
 		}
 		return index
@@ -84,9 +82,7 @@ func ParseBool(word string) (yes, known bool) {
 // nobody lists the words that mean no person or team.
 var nobody = indexSynonyms(
 	map[string]string{"nobody": `no agent, unassigned, not assigned, nobody, no one, none, n/a, na, not set, niemand, nicht zugewiesen, keine, keiner, offen,
-	non assigné, non attribué, aucun, personne, unknown, unbekannt, inconnu, sin asignar, não atribuído, non assegnato, null, nil`},
-	eastAsianNobody,
-)
+	non assigné, non attribué, aucun, personne, unknown, unbekannt, inconnu, sin asignar, não atribuído, non assegnato, null, nil`})
 
 // IsNobody reports whether a cell that should name a person or a team says that there is none.
 func IsNobody(cell string) bool {
@@ -107,3 +103,14 @@ var totals = indexSynonyms(map[string]string{
 
 // IsTotal reports whether a cell begins a row of sums.
 func IsTotal(cell string) bool { return totals[Normalise(cell)] != "" }
+
+// indexHeadings is indexSynonyms for headings, which are compared without their spaces.
+func indexHeadings(lists map[string]string) map[string]string {
+	index := map[string]string{}
+	for meaning, headings := range lists {
+		for heading := range strings.SplitSeq(headings, ",") {
+			index[compact(heading)] = meaning
+		}
+	}
+	return index
+}

@@ -31,7 +31,7 @@ var states = indexSynonyms(map[string]string{
 	"cancelled": `cancelled, canceled, abgebrochen, storniert, annulé, annulée, withdrawn, zurückgezogen, won't do,
 		closed incomplete, closed skipped, closed cancelled, closed rejected, declined, rejected, abgelehnt, refusé,
 		won't fix, wontfix, abandoned, denied`,
-}, eastAsianStates)
+})
 
 // similarStates lists the equivalents of a state in other workflows, in order of preference.
 var similarStates = map[string][]string{
@@ -44,12 +44,12 @@ var similarStates = map[string][]string{
 
 var priorities = indexSynonyms(map[string]string{
 	"1": `critical, highest, very high, urgent, emergency, blocker, major, kritisch, sehr hoch, dringend, notfall,
-		critique, très haute, très élevée, urgente, majeure, p1, prio 1, p0, sev1, sev 1, immediate, showstopper`,
+		critique, très haute, très élevée, urgente, majeure, p1, prio 1, sev1, sev 1, immediate, showstopper`,
 	"2": `high, hoch, haute, élevée, important, wichtig, p2, prio 2, sev2, sev 2`,
 	"3": `medium, moderate, normal, mittel, moyenne, normale, modérée, p3, prio 3, standard, med, sev3, sev 3`,
 	"4": `low, niedrig, gering, basse, faible, minor, p4, prio 4, sev4, sev 4`,
 	"5": `lowest, very low, minimal, planning, sehr niedrig, très basse, très faible, trivial, planung, p5, prio 5`,
-}, eastAsianPriorities)
+})
 
 // risks maps priorities to the risks of a change that have the same words.
 var risks = map[string]string{"1": "very high", "2": "high", "3": "moderate", "4": "low", "5": "low"}
@@ -64,7 +64,7 @@ var levels = indexSynonyms(map[string]string{
 	"3": `low, lowest, very low, niedrig, sehr niedrig, gering, basse, très basse, no, nein, non,
 		moderate / limited, minor / localized, false, falsch, faux,
 		minor, limited, localized, minimal, individual, individu, person, single user, one user`,
-}, eastAsianLevels)
+})
 
 var channels = indexSynonyms(map[string]string{
 	"phone": `phone, telephone, telefon, téléphone, call, ivr, anruf, telefonisch, phone call, voice, hotline, llamada, telefone`,
@@ -75,7 +75,7 @@ var channels = indexSynonyms(map[string]string{
 	"walk_in": `walk-in, walk in, walk-up, walkup, in person, direct opening, direct, persönlich, en personne,
 		mondeling, balie, presencial, verbal`,
 	"monitoring": `monitoring, event, alert, überwachung, supervision, event management`,
-}, eastAsianChannels)
+})
 
 var changeTypes = indexSynonyms(map[string]string{
 	"standard": `pre-approved, preapproved, routine, estándar, padrão`, "normal": `comprehensive, normale`,
@@ -107,12 +107,12 @@ var kindsOfTicket = indexSynonyms(map[string]string{
 	"problem": `problem, system problem, problem record, known error, problemticket, bekannter fehler, problème, erreur connue`,
 	"change": `change, change request, request for change, rfc, normal change, system change, standard change, emergency change, minor change, major change, änderung, änderungsantrag,
 		standardänderung, notfalländerung, changement, demande de changement`,
-}, eastAsianKindsOfTicket)
+})
 
 // KindOfTicket returns the kind that a ticket type stands for in a tool's tables, or "". Freshdesk calls a customer's incident a
 // problem.
 func KindOfTicket(tool, word string) string {
-	kind := kindsOfTicket[englishValues(Normalise(word))]
+	kind := kindsOfTicket[Normalise(word)]
 	if tool == freshdesk && kind == "problem" {
 		return "incident"
 	}
@@ -121,7 +121,7 @@ func KindOfTicket(tool, word string) string {
 
 // KindNamedBy is KindOfTicket for the kinds' own names. It returns "" for a word such as "Bug", which may as well be a tag.
 func KindNamedBy(word string) string {
-	plain := englishValues(Normalise(word))
+	plain := Normalise(word)
 	if kind := kindsOfTicket[plain]; strings.Contains(plain, kind) {
 		return kind
 	}
@@ -134,7 +134,7 @@ func SimilarStates(state string) []string { return similarStates[state] }
 // CandidateKeys returns the choice keys that a word in a field may stand for, the likeliest first. The caller checks which of them the
 // configuration has.
 func CandidateKeys(field, word string) []string {
-	plain := englishValues(Normalise(word))
+	plain := Normalise(word)
 	var key string
 	switch field {
 	case "status":
@@ -158,9 +158,6 @@ func CandidateKeys(field, word string) []string {
 	}
 	keys := listOrNil(key)
 	if field == "status" {
-		if written := Normalise(word); written == "baja" || written == "de baja" || written == "baixa" {
-			plain = "retired" // As a priority, the same word means low.
-		}
 		keys = slices.Concat(keys, similarStates[key], listOrNil(assetStates[knownState(plain)]), snipeITStates(plain))
 	}
 	return slices.Concat(keys, listOrNil(contractWords[field][plain]), listOrNil(governanceWords[field][plain]))
@@ -176,3 +173,25 @@ func WithoutRank(word string) string {
 	}
 	return word
 }
+
+var changeStates = indexSynonyms(map[string]string{
+	"assess": `assessing, in assessment, under assessment, analysis, evaluation, planning, impact assessment`,
+	"authorize": `in review, under review, pending review, awaiting review, pending approval, awaiting approval, waiting for approval,
+		approval pending, in approval, authorise, authorization, cab, cab review, pending cab, awaiting cab, cab approval,
+		awaiting cab approval, pending cab approval`,
+	"scheduled": `authorized, authorised, accepted, cab approved, genehmigt, aprobado, aprovado, approuvé,
+		awaiting implementation, pending implementation, waiting for implementation, ready for implementation, awaiting deployment`,
+	"implement": `implementing, in implementation`,
+	"closed":    `deployed, applied`,
+})
+
+// StateOfChange returns the state that a word means in other tools' lists of changes, or "". Their review precedes the approval.
+func StateOfChange(word string) string { return changeStates[Normalise(word)] }
+
+// IsStatusCategory reports whether a column sorts a tool's custom statuses into its fixed ones.
+func IsStatusCategory(heading string) bool {
+	return statusCategoryHeadings[compact(heading)]
+}
+
+var statusCategoryHeadings = compactSet(`status category, state category, status type, state type, Statuskategorie, catégorie d'état,
+	categoría de estado, categoria do status, fields.status.statusCategory.name`)
