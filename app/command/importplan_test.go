@@ -4,9 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/core/fault"
-	"holdfast/backend/core/i18n"
-	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/imports"
 )
 
@@ -19,17 +16,6 @@ func TestTheImportPlanPrintsDatesWithoutATime(t *testing.T) {
 	for _, want := range []string{`Warranty until: from “” to “2028-01-31”`, `Start: from “” to “2028-01-31T10:00:00Z”`} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("%q is missing in %s", want, out.String())
-		}
-	}
-}
-
-func TestTheTitleHintIsOnlyAddedWhereTheTitleIsTheCause(t *testing.T) {
-	t.Parallel()
-	table := &imports.ImportTable{Columns: []imports.ImportColumn{{Name: "Topic"}}}
-	for op, want := range map[string]bool{exchange.OpMapTitle: true, "exchange.Read": false} {
-		message := fault.SentenceOf(withTitleHint(fault.New(fault.Invalid, op, i18n.Verbatim("The file is not valid.")), table))
-		if !strings.HasPrefix(message, "The file is not valid.") || strings.Contains(message, "--column 'Topic=title'") != want {
-			t.Errorf("%s: %s", op, message)
 		}
 	}
 }

@@ -12,7 +12,7 @@ func TestUnknownValuesAreOneQuestionAndOneErrorEach(t *testing.T) {
 	var out strings.Builder
 	reason := i18n.Verbatim("Unknown.")
 	printLineErrors(printer{Writer: &out}, []imports.ImportError{{Line: 2, Reason: reason}, {Line: 5, Reason: reason}})
-	printGuesses(printer{Writer: &out}, &imports.ImportTable{
+	printQuestions(printer{Writer: &out}, &imports.ImportTable{
 		Questions: []imports.ImportQuestion{{About: "values", Answer: "unmapped"}},
 		Words:     []imports.ImportValueMapping{{Field: "status", Word: "Parked", Suggested: "on_hold", Count: 2}},
 	})

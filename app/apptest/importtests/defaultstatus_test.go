@@ -32,7 +32,7 @@ func TestTheStatusIsAskedForUnlessAColumnHasIt(t *testing.T) {
 		"Asset tag,Serial number,Ambiente\nA1,X1,PROD\n": "in_use",
 		"Asset tag,Serial number,Status\nA1,X1,Retired":  "",
 	} {
-		questions := p.ReplanImport(t, p.PlanImport(t, table).ID, imports.ImportCorrections{Propose: true}).Table.Questions
+		questions := p.ReplanImport(t, p.PlanImport(t, table).ID, imports.ImportCorrections{}).Table.Questions
 		got := ""
 		if at := slices.IndexFunc(questions, func(q imports.ImportQuestion) bool { return q.About == "status" }); at >= 0 {
 			got = questions[at].Answer

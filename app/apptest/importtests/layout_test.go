@@ -105,7 +105,7 @@ func TestATableIsTakenOutOfItsZIPFile(t *testing.T) {
 func TestAnAdministratorsContractsAreProposedAsActive(t *testing.T) {
 	p := apptest.New(t)
 	const table = "Contract name,Supplier,Start date,End date\nLine,Netline,2020-01-01,2060-01-01\n"
-	p.ImportTable(t, "contract", table, imports.ImportCorrections{Propose: true})
+	p.ImportTable(t, "contract", table, imports.ImportCorrections{})
 	if state := activeTitled(t, p, "Line"); state.Text("status") != "active" {
 		t.Errorf("the contract is %+v", state)
 	}

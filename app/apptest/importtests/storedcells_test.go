@@ -128,7 +128,7 @@ func checkStoredCells(
 		}
 		announced := 0
 		for _, warning := range done.Plan.Warnings {
-			if warning.Column == field.Name && warning.Cause != exchange.WarnUnlikelyDate && warning.Cause != exchange.WarnGuessedScale {
+			if warning.Column == field.Name && warning.Cause != exchange.WarnUnlikelyDate {
 				announced += warning.Count
 			}
 		}
