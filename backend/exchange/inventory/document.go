@@ -8,14 +8,9 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/net/html/charset"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"holdfast/backend/format/budget"
+	"holdfast/backend/format/charset"
 )
 
 // element is a JSON object or an XML element, with lower-case keys. Agents disagree on whether a value is a number or a string, and on
@@ -97,11 +92,10 @@ func (e element) flag(keys ...string) bool {
 	return text == "1" || text == "true" || text == "yes"
 }
 
-// parseDocument parses JSON or XML. It also accepts UTF-16, as PowerShell writes it.
+// parseDocument parses JSON or XML. PowerShell writes UTF-16, and agents copy Windows-1252 from the registry into UTF-8.
 func parseDocument(raw []byte) (root element, isXML bool, err error) {
-	if raw, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), raw); err != nil {
-		return nil, false, err
-	}
+	text, _ := charset.Decode(raw, charset.Declared(raw[:min(len(raw), 100)]))
+	raw = []byte(text)
 	count := func(sign string) int { return bytes.Count(raw, []byte(sign)) }
 	if err := budget.CheckElements(max(count("<"), count(`="`)+count("='"), count("{")+count("[")+count(","))); err != nil {
 		return nil, false, err
@@ -121,12 +115,8 @@ func parseDocument(raw []byte) (root element, isXML bool, err error) {
 // depthMax bounds the nesting of XML. Inventories have eight levels.
 const depthMax = 32
 
-// parseXML returns the content of the element REQUEST. Agents copy control characters and Windows-1252 from the registry into documents
-// that they declare as UTF-8, so both are tolerated.
+// parseXML returns the content of the element REQUEST. It tolerates the control characters that agents copy from the registry.
 func parseXML(raw []byte) (element, error) {
-	if !utf8.Valid(raw) {
-		raw = toUTF8(raw)
-	}
 	decoder := xml.NewDecoder(bytes.NewReader(bytes.Map(func(r rune) rune {
 		if r < ' ' && r != '\n' || r == 0xfffe || r == 0xffff {
 			return ' '
@@ -137,26 +127,6 @@ func parseXML(raw []byte) (element, error) {
 	content, err := readContent(decoder, 0)
 	document, _ := content.(map[string]any)
 	return element(document).child("request"), err
-}
-
-// toUTF8 converts XML from its declared encoding. If that is UTF-8 or unknown, it reads only the invalid bytes as Windows-1252.
-func toUTF8(raw []byte) []byte {
-	_, declared, _ := strings.Cut(strings.ReplaceAll(string(raw[:min(len(raw), 100)]), "'", `"`), `encoding="`)
-	declared, _, _ = strings.Cut(declared, `"`)
-	if encoding, name := charset.Lookup(declared); encoding != nil && name != "utf-8" {
-		if converted, err := encoding.NewDecoder().Bytes(raw); err == nil {
-			return converted
-		}
-	}
-	converted := make([]byte, 0, len(raw))
-	for len(raw) > 0 {
-		r, size := utf8.DecodeRune(raw)
-		if size == 1 {
-			r = charmap.Windows1252.DecodeByte(raw[0])
-		}
-		converted, raw = utf8.AppendRune(converted, r), raw[size:]
-	}
-	return converted
 }
 
 // readContent reads up to the end of the current XML element, and returns its children or, if it has none, its text.

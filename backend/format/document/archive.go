@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
+	"holdfast/backend/format/charset"
 )
 
 // openArchive lists the files of a ZIP archive and counts their declared sizes, which package zip enforces, before anything is unpacked.
@@ -20,7 +20,7 @@ func (r *reader) openArchive(content []byte) ([]*zip.File, error) {
 	}
 	entries := slices.DeleteFunc(archive.File, func(entry *zip.File) bool {
 		if !utf8.ValidString(entry.Name) { // Windows Explorer writes names in the OEM code page.
-			entry.Name, _ = charmap.CodePage850.NewDecoder().String(entry.Name) // Every byte is valid.
+			entry.Name = charset.From("ibm850", []byte(entry.Name))
 		}
 		entry.Name = strings.ReplaceAll(entry.Name, `\`, "/")
 		return strings.HasSuffix(entry.Name, "/") || systemFile.MatchString(entry.Name)

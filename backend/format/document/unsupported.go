@@ -3,6 +3,8 @@ package document
 import (
 	"bytes"
 	"strings"
+
+	"holdfast/backend/format/charset"
 )
 
 const compoundFileMagic, pdfMagic, rtfMagic = "\xd0\xcf\x11\xe0", "%PDF-", `{\rtf`
@@ -11,7 +13,7 @@ const compoundFileMagic, pdfMagic, rtfMagic = "\xd0\xcf\x11\xe0", "%PDF-", `{\rt
 func isBinary(content []byte) bool {
 	start := string(beginning(content))
 	return strings.HasPrefix(start, compoundFileMagic) || strings.HasPrefix(start, pdfMagic) || strings.HasPrefix(start, rtfMagic) ||
-		strings.Contains(start, "\x00") && wideCharset(content) == ""
+		strings.Contains(start, "\x00") && charset.Marked(content) == ""
 }
 
 // isPointer reports whether a file only stands for one that Git LFS has not downloaded.

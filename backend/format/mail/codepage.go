@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
-	"golang.org/x/text/encoding/htmlindex"
+	"holdfast/backend/format/charset"
 )
 
 // codePageCharsets names the Windows code pages that are neither "windows-N" nor a part of ISO 8859.
@@ -24,10 +24,7 @@ func decodeCodePage(text []byte, codePage int) string {
 	default:
 		name = "windows-" + strconv.Itoa(codePage)
 	}
-	if charset, err := htmlindex.Get(name); err == nil {
-		text, _ = charset.NewDecoder().Bytes(text) // the decoders replace invalid input
-	}
-	return toUTF8(string(text))
+	return toUTF8(charset.From(name, text))
 }
 
 // ansiCodePages gives the Windows code page of the systems that send mail in another character set.

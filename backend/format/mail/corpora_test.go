@@ -10,6 +10,7 @@ import (
 
 	"github.com/jhillyerd/enmime/v2"
 	dom "golang.org/x/net/html"
+	"golang.org/x/text/encoding/charmap"
 
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/format/markdown"
@@ -108,7 +109,8 @@ func checkNoLineIsLost(t *testing.T, mails map[string]string) {
 			for _, line := range lines {
 				has := func(line string) bool { return strings.Contains(got, strings.ReplaceAll(compact(line), ">", "")) }
 				// enmime joins parts by "--", and misreads undeclared UTF-8.
-				if line != "--" && !has(toUTF8(line)) && !has(contentOf(&enmime.Part{Content: []byte(line)})) {
+				sent, err := charmap.Windows1252.NewEncoder().String(line)
+				if line != "--" && !has(toUTF8(line)) && (err != nil || !has(sent)) {
 					return line
 				}
 			}

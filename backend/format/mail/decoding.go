@@ -12,6 +12,8 @@ import (
 
 	"github.com/jhillyerd/enmime/v2"
 	"golang.org/x/text/encoding/charmap"
+
+	"holdfast/backend/format/charset"
 )
 
 var (
@@ -27,17 +29,17 @@ var (
 func decodeHeader(value string) string {
 	var out strings.Builder
 	var pending []byte
-	charset, done := "", 0
+	declared, done := "", 0
 	for _, at := range encodedWord.FindAllStringSubmatchIndex(value, -1) {
 		between, next, text := value[done:at[0]], value[at[2]:at[3]], []byte(value[at[6]:at[7]])
 		if done > 0 && strings.TrimSpace(between) == "" {
 			between = ""
 		}
-		if between != "" || !strings.EqualFold(next, charset) {
-			out.WriteString(decodeWords(pending, charset) + toUTF8(between))
+		if between != "" || !strings.EqualFold(next, declared) {
+			out.WriteString(decodeWords(pending, declared) + toUTF8(between))
 			pending = nil
 		}
-		if charset, done = next, at[1]; strings.EqualFold(value[at[4]:at[5]], "q") {
+		if declared, done = next, at[1]; strings.EqualFold(value[at[4]:at[5]], "q") {
 			pending = appendUnescaped(pending, bytes.ReplaceAll(text, []byte("_"), []byte(" ")), '=')
 		} else if decoded, damaged := decodeBase64(text); !damaged || utf8.Valid(decoded) {
 			pending = append(pending, decoded...)
@@ -45,7 +47,7 @@ func decodeHeader(value string) string {
 			pending = append(pending, text...)
 		}
 	}
-	return out.String() + decodeWords(pending, charset) + toUTF8(value[done:])
+	return out.String() + decodeWords(pending, declared) + toUTF8(value[done:])
 }
 
 // extendedName returns the file name in a header if it states its character set (RFC 2231), or "". The parser knows only UTF-8 there.
@@ -67,16 +69,25 @@ func extendedName(header string) string {
 }
 
 // decodeWords converts a piece of a header to UTF-8.
-func decodeWords(words []byte, charset string) string {
-	if charset != "" && !strings.EqualFold(charset, "utf-8") {
-		words, _ = decodeText(wordParser, words, "text/plain", charset)
+func decodeWords(words []byte, declared string) string {
+	if declared != "" && !strings.EqualFold(declared, "utf-8") {
+		words = decodeText(wordParser, words, "text/plain", declared)
 	}
 	return toUTF8(string(words))
 }
 
+// decodeBody converts a mail's text to UTF-8. Scripts often send UTF-8 under the name of a Western code page, or under none.
+func decodeBody(text []byte, media, declared string) []byte {
+	_, isSingleByte := charset.Lookup(declared).(*charmap.Charmap)
+	if (isSingleByte || declared == "") && utf8.Valid(text) && utf8.RuneCount(text) < len(text) {
+		return text
+	}
+	return decodeText(textParser, text, media, declared)
+}
+
 // decodeText converts a text from the character set that it evidently has, or else from the declared one, or else from the one that an
 // HTML page names itself. It leaves the text unchanged if none is known. The library offers this only for a whole message.
-func decodeText(parser *enmime.Parser, text []byte, media, declared string) (decoded []byte, charset string) {
+func decodeText(parser *enmime.Parser, text []byte, media, declared string) []byte {
 	header := "Content-Type: " + cmp.Or(media, "text/plain")
 	if declared != "" {
 		header += fmt.Sprintf("; charset=%+q", declared)
@@ -84,34 +95,12 @@ func decodeText(parser *enmime.Parser, text []byte, media, declared string) (dec
 	e, err := parser.ReadEnvelope(io.MultiReader(strings.NewReader(header+"\n\n"), bytes.NewReader(text)))
 	switch {
 	case err != nil:
-		return text, declared
+		return text
 	case e.Root.Charset == "" && e.HTML != "":
-		return []byte(e.HTML), ""
+		return []byte(e.HTML)
 	}
-	return e.Root.Content, e.Root.Charset
+	return e.Root.Content
 }
 
-// toUTF8 removes NUL characters and decodes invalid UTF-8 as Windows-1252: only the stray bytes if the text is mostly UTF-8, and otherwise
-// all of it, because pairs such as "ß“" are valid UTF-8 by accident.
-func toUTF8(text string) string {
-	if text = strings.ReplaceAll(text, "\x00", ""); utf8.ValidString(text) {
-		return text
-	}
-	var repaired strings.Builder
-	valid, stray := 0, 0
-	for at, char := range text {
-		switch {
-		case char == utf8.RuneError && !strings.HasPrefix(text[at:], "\ufffd"):
-			char = charmap.Windows1252.DecodeByte(text[at])
-			stray++
-		case char >= utf8.RuneSelf && text[at] != 'ß':
-			valid++
-		}
-		repaired.WriteRune(char)
-	}
-	if valid >= stray {
-		return repaired.String()
-	}
-	text, _ = charmap.Windows1252.NewDecoder().String(text) // the decoder accepts every byte
-	return text
-}
+// toUTF8 returns valid UTF-8 without NUL characters.
+func toUTF8(text string) string { return charset.ToUTF8(strings.ReplaceAll(text, "\x00", "")) }

@@ -77,7 +77,7 @@ func decodePart(part *enmime.Part, wrappersLeft *int) {
 		content, damaged := decodeTransfer(part.Content, part.Header.Get("Content-Transfer-Encoding"), isText(part))
 		switch part.Content = content; {
 		case isText(part):
-			part.Content, part.Charset = decodeText(textParser, content, part.ContentType, part.Charset)
+			part.Content = decodeBody(content, part.ContentType, part.Charset)
 		case isSMIMEBody(part.FileName, part.ContentType):
 			*wrappersLeft--
 			damaged = *wrappersLeft < 0 || !unwrapSigned(part) || damaged

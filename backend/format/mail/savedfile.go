@@ -5,10 +5,9 @@ import (
 	"regexp"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/format/charset"
 )
 
 // The reasons why a file is not accepted as an email.
@@ -73,8 +72,8 @@ func ReadFile(raw []byte) (m *Mail, media string, err error) {
 		m, err = readMsg(raw)
 		return m, OutlookMedia, err
 	}
-	if bytes.HasPrefix(raw, []byte("\xFF\xFE")) || bytes.HasPrefix(raw, []byte("\xFE\xFF")) {
-		raw, _ = unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Bytes(raw) // the decoder replaces invalid input
+	if marked := charset.Marked(raw); marked != "" && marked != "utf-8" {
+		raw = []byte(charset.From(marked, raw))
 	}
 	raw = bytes.TrimLeft(raw, "\uFEFF \t\r\n")
 	separator := mboxLine.Find(raw)

@@ -6,10 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/jhillyerd/enmime/v2"
-	"golang.org/x/text/encoding/charmap"
 )
 
 // isText reports whether a part is displayed as a piece of the mail's text.
@@ -107,15 +105,8 @@ func withPackedText(outer, packed string) string {
 
 var linkTarget = regexp.MustCompile(`\]\([^)]*\)`)
 
-// contentOf returns the text of a part as UTF-8. It repairs undeclared UTF-8, which the parser has misread as Windows-1252.
-func contentOf(part *enmime.Part) string {
-	if !strings.EqualFold(part.Charset, "utf-8") {
-		if sent, err := charmap.Windows1252.NewEncoder().Bytes(part.Content); err == nil && utf8.Valid(sent) {
-			return toUTF8(string(sent))
-		}
-	}
-	return toUTF8(string(part.Content))
-}
+// contentOf returns the text of a part as valid UTF-8.
+func contentOf(part *enmime.Part) string { return toUTF8(string(part.Content)) }
 
 // fromPlain converts plain text to Markdown that displays it as written, cut to twice textBytesMax.
 func fromPlain(text string) string {

@@ -62,38 +62,6 @@ func (t *Table) newRowReader(from io.Reader) *delimitedReader {
 	return rows
 }
 
-// findEncoding validates t.Encoding or, if that is empty, detects it from the whole file and sets it. If the encoding is ambiguous, it sets
-// t.Question instead.
-func (t *Table) findEncoding(from io.ReadSeeker) error {
-	if t.Encoding != "" {
-		if _, known := encodings[t.Encoding]; !known {
-			return invalidFileError(
-				i18n.T(
-					"tabular.unknownEncoding",
-					"The encoding {{.encoding}} is not supported. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.",
-					"encoding", t.Encoding,
-				),
-				nil,
-			)
-		}
-		return nil
-	}
-	stats, err := scanBytes(from)
-	if err != nil {
-		return err
-	}
-	if err := rewind(from); err != nil {
-		return err
-	}
-	start := make([]byte, 4)
-	n, err := io.ReadFull(from, start)
-	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
-		return err
-	}
-	t.Encoding, t.Question = detectEncoding(start[:n], stats)
-	return nil
-}
-
 // delimitedReader reads rows of delimited text. A quote is special only at the start of a cell, so that 13" stays 13".
 type delimitedReader struct {
 	from      *bufio.Reader

@@ -24,7 +24,7 @@ func looksLikeJSONObjects(from io.Reader) bool {
 		if err != nil {
 			return false
 		}
-		if !unicode.IsSpace(r) && r != '\ufeff' {
+		if !unicode.IsSpace(r) {
 			start += string(r)
 		}
 	}
@@ -134,21 +134,11 @@ func (t *Table) newObjectReader(from io.ReadSeeker, list objectList) (*objectRea
 	if err := rewind(from); err != nil {
 		return nil, err
 	}
-	text := &lineCounter{from: skipBOM(newDecoder(from, t.Encoding)), line: 1}
+	text := &lineCounter{from: newDecoder(from, t.Encoding), line: 1}
 	decoder := jsontext.NewDecoder(text, jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	o := &objectReader{text: text, decoder: decoder, list: list}
 	o.enterArray()
 	return o, nil
-}
-
-// skipBOM returns a reader without the leading byte order mark, if there is one.
-func skipBOM(from io.Reader) io.Reader {
-	reader := bufio.NewReader(from)
-	if r, _, err := reader.ReadRune(); err == nil && r != '\ufeff' {
-		// The rune was just read, so this cannot fail.
-		_ = reader.UnreadRune()
-	}
-	return reader
 }
 
 // lineCounter is a reader that maps byte offsets to line numbers.

@@ -22,7 +22,7 @@ const (
 
 // Options say how a file is written. Empty values are detected.
 type Options struct {
-	Encoding  string // such as utf-8 or windows-1252
+	Encoding  string // one of Encodings or another; a file that is evidently Unicode is read as such
 	Separator string // one character
 	Sheet     string // of a workbook, or the list in a JSON file that has several; “A / B” joins two
 	// HeaderLine is the line of the header row, which must be one of Table.Top.
@@ -65,7 +65,7 @@ type Row struct {
 
 // Table is an open file. Next returns its rows in order, starting below the headings.
 type Table struct {
-	Options               // as given or detected
+	Options               // as used
 	Headings    []string  // trimmed; a heading may be repeated or empty
 	HeadingLine int       // from 1
 	Above       []string  // the text of the rows above the headings

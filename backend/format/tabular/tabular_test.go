@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -107,22 +106,8 @@ func TestATitleAboveTwoColumnsIsNoHeading(t *testing.T) {
 }
 
 func TestWhatIsAmbiguousIsAsked(t *testing.T) {
-	polish := encoded(t, "Tytuł,Kto\nBłąd drukarki,Łukasz\n", charmap.Windows1250)
-	table, err := tabular.Open(strings.NewReader(polish), tabular.Options{})
-	if err != nil || table.Question == nil || table.Question.About != "encoding" {
-		t.Fatalf("it is taken for %+v, %v", table, err)
-	}
-	for _, choice := range table.Question.Choices {
-		if choice.Key == "windows-1250" && !strings.Contains(choice.Sample, "Błąd drukarki") {
-			t.Errorf("the sample says %q", choice.Sample)
-		}
-	}
-	if table, err = tabular.Open(
-		strings.NewReader(polish), tabular.Options{Encoding: "windows-1250"},
-	); err != nil || table.Headings[0] != "Tytuł" {
-		t.Errorf("with the answer the headings are %q, %v", table.Headings, err)
-	}
-	if table, err = tabular.Open(strings.NewReader("a;b,c;d\n1;2,3;4\n"), tabular.Options{}); err != nil || table.Separator != ";" {
+	table, err := tabular.Open(strings.NewReader("a;b,c;d\n1;2,3;4\n"), tabular.Options{})
+	if err != nil || table.Separator != ";" {
 		t.Errorf("the separator is %q, %v", table.Separator, err)
 	}
 	if table, err = tabular.Open(strings.NewReader("a;b,c\n1;2,3\n"), tabular.Options{}); err != nil || table.Question == nil ||
@@ -131,39 +116,45 @@ func TestWhatIsAmbiguousIsAsked(t *testing.T) {
 	}
 }
 
-func TestTablesOfEastAsiaAreOfferedTheirEncodings(t *testing.T) {
-	for key, c := range map[string]struct {
+func TestAnyEncodingCanBeNamed(t *testing.T) {
+	for name, c := range map[string]struct {
 		encoding encoding.Encoding
 		text     string
 	}{
-		"shift_jis": {japanese.ShiftJIS, "番号,件名,担当者\n1,プリンターが印刷できません,佐藤 花子\n2,VPNが切れる,鈴木\n"},
-		"gb18030":   {simplifiedchinese.GB18030, "编号,标题,负责人\n1,打印机无法打印,王芳\n2,网络很慢,李伟\n"},
-		"euc-kr":    {korean.EUCKR, "번호,제목,담당자\n1,프린터가 인쇄되지 않습니다,김민수\n2,네트워크가 느립니다,이영희\n"},
-		"big5":      {traditionalchinese.Big5, "編號,標題,負責人\n1,印表機無法列印,王小明\n2,網路很慢,陳美玲\n"},
+		"shift_jis":    {japanese.ShiftJIS, "番号,件名,担当者\n1,プリンターが印刷できません,佐藤 花子\n2,VPNが切れる,鈴木\n"},
+		"gb18030":      {simplifiedchinese.GB18030, "编号,标题,负责人\n1,打印机无法打印,王芳\n2,网络很慢,李伟\n"},
+		"euc-kr":       {korean.EUCKR, "번호,제목,담당자\n1,프린터가 인쇄되지 않습니다,김민수\n2,네트워크가 느립니다,이영희\n"},
+		"big5":         {traditionalchinese.Big5, "編號,標題,負責人\n1,印表機無法列印,王小明\n2,網路很慢,陳美玲\n"},
+		"windows-1250": {charmap.Windows1250, "Tytuł,Kto\nBłąd drukarki,Łukasz\n"},
+		"koi8-r":       {charmap.KOI8R, "Тема,Кто\nПринтер не печатает,Анна\n"},
+		"ibm850":       {charmap.CodePage850, "Büro,Wer\nSüd,Jörg\n"},
 	} {
 		content := encoded(t, c.text, c.encoding)
 		table, err := tabular.Open(strings.NewReader(content), tabular.Options{})
-		if err != nil || table.Question == nil || table.Question.About != "encoding" {
-			t.Errorf("%s: it is taken for %+v, %v", key, table, err)
-			continue
+		if err != nil || table.Question == nil && len(table.Remarks) == 0 {
+			t.Errorf("%s is silently taken for %+v, %v", name, table, err)
 		}
-		first := strings.SplitN(c.text, "\n", 2)[0]
-		of := slices.IndexFunc(table.Question.Choices, func(choice tabular.Choice) bool { return choice.Key == key })
-		if of < 0 || of > 2 || !strings.HasPrefix(table.Question.Choices[of].Sample, first) {
-			t.Errorf("%s is offered at place %d of %+v", key, of, table.Question.Choices)
-		}
-		if table, err = tabular.Open(strings.NewReader(content), tabular.Options{Encoding: key}); err != nil ||
-			strings.Join(table.Headings, ",") != first {
-			t.Errorf("%s: with the answer the headings are %q, %v", key, table.Headings, err)
+		first, _, _ := strings.Cut(c.text, "\n")
+		for content, want := range map[string]string{content: name, c.text: "utf-8", "\ufeff" + c.text: "utf-8"} {
+			table, err := tabular.Open(strings.NewReader(content), tabular.Options{Encoding: name})
+			if err != nil || strings.Join(table.Headings, ",") != first || table.Encoding != want {
+				t.Errorf("%s named %s is read as %+v, %v", want, name, table, err)
+			}
 		}
 	}
-	for name, western := range map[string]string{
-		"Polish":  encoded(t, "Tytuł,Kto\nBłąd drukarki,Łukasz\n", charmap.Windows1250),
-		"Russian": encoded(t, "Тема,Кто\nПринтер не печатает,Анна\n", charmap.Windows1251),
-	} {
-		if table, err := tabular.Open(strings.NewReader(western), tabular.Options{}); err != nil || table.Question == nil ||
-			table.Question.Choices[0].Key != "windows-1252" {
-			t.Errorf("for %s the first offer is %+v, %v", name, table.Question, err)
+}
+
+func TestALateAccentDecidesTheEncodingAndIsShown(t *testing.T) {
+	for padding := range 4 { // The accents of UTF-8 cross the end of a buffer.
+		text := "Name,Room\n" + strings.Repeat("Bo Holt,B7\n", 20_000) + "Zoé," + strings.Repeat("x", padding) + strings.Repeat("€", 50_000)
+		for want, content := range map[string]string{"utf-8": text, "windows-1252": encoded(t, text, charmap.Windows1252)} {
+			table, err := tabular.Open(strings.NewReader(content), tabular.Options{})
+			if err != nil || table.Encoding != want {
+				t.Fatalf("%s is read as %+v, %v", want, table, err)
+			}
+			if isShown := len(table.Remarks) == 1 && strings.Contains(table.Remarks[0].String(), "“Zoé”"); isShown != (want != "utf-8") {
+				t.Errorf("%s has the remarks %v", want, table.Remarks)
+			}
 		}
 	}
 }

@@ -214,7 +214,7 @@ func TestTextsInOldCodePagesAreFound(t *testing.T) {
 		"Drukarka;Błąd zasilania;Wrocław": charmap.Windows1250, "Skriveren på Ærø “står”": charmap.Windows1252,
 	} {
 		content, _ := codePage.NewEncoder().Bytes([]byte(want))
-		if text := new(Reader).Text(t.Context(), content); !strings.HasPrefix(text, want) {
+		if text := new(Reader).Text(t.Context(), content); !strings.Contains(text, want) {
 			t.Errorf("%q gives %q", want, text)
 		}
 		if words, whole := new(Reader).Words(t.Context(), content); !whole || !strings.Contains(words, want) {

@@ -1,28 +1,37 @@
 package textextract
 
 import (
+	"bytes"
 	"html"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/unicode"
-
-	"holdfast/backend/format/tabular"
+	"holdfast/backend/format/charset"
 )
 
-// decodeText returns a text in the encodings that it may have, the likeliest first, or nothing for binary content. Old code pages cannot be
-// told apart reliably, and a search must find the words in any of them. It stops when the texts have reached TextBytesMax.
-func decodeText(content []byte) (texts []string) {
-	size := 0
-	for text := range tabular.Decodings(content) {
-		if strings.ContainsRune(text, 0) || size >= TextBytesMax {
-			break
+// decodeText returns a text as UTF-8, or nothing for binary content. If nothing names its encoding, its lines with other letters than ASCII
+// follow in each usual code page, because a search must find their words and has nobody to ask.
+func decodeText(content []byte) []string {
+	text, isAssumed := charset.Decode(content, charset.Declared(content[:min(len(content), 1<<10)]))
+	if strings.ContainsRune(text, 0) {
+		return nil
+	}
+	texts := []string{text}
+	if !isAssumed {
+		return texts
+	}
+	var doubtful []byte
+	for line := range bytes.Lines(content) {
+		if !utf8.Valid(line) {
+			doubtful = append(doubtful, line[:min(len(line), TextBytesMax-len(doubtful))]...)
 		}
-		if !slices.Contains(texts, text) {
-			texts, size = append(texts, text), size+len(text)
+	}
+	for _, name := range charset.CodePages {
+		if other := charset.From(name, doubtful); !slices.Contains(texts, other) {
+			texts = append(texts, other)
 		}
 	}
 	return texts
@@ -61,7 +70,7 @@ func stripRTF(text string) string {
 			return string(rune(uint16(number)))
 		}
 		if code, err := strconv.ParseUint(parts[2], 16, 8); err == nil {
-			return string(charmap.Windows1252.DecodeByte(byte(code)))
+			return charset.ToUTF8(string([]byte{byte(code)}))
 		}
 		switch parts[3] {
 		case "par", "line", "tab", "cell", "row", "author", "operator", "title":
@@ -77,9 +86,5 @@ var compoundFileMagic = []byte{0xd0, 0xcf, 0x11, 0xe0}
 // decodeAllWays returns the bytes of a compound file (an old Office document) decoded as Windows-1252 and as UTF-16 at even and odd
 // offsets. That exposes its texts without parsing its structure.
 func decodeAllWays(content []byte) []string {
-	wide := unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
-	narrow, _ := charmap.Windows1252.NewDecoder().Bytes(content)
-	even, _ := wide.Bytes(content)
-	odd, _ := wide.Bytes(content[1:])
-	return []string{string(narrow), string(even), string(odd)}
+	return []string{charset.From("windows-1252", content), charset.From("utf-16le", content), charset.From("utf-16le", content[1:])}
 }

@@ -32,7 +32,7 @@ var purePackages = []string{
 	"./backend/engine/identity", "./backend/engine/impact", "./backend/engine/link", "./backend/engine/policy",
 	"./backend/engine/priority", "./backend/engine/record/...", "./backend/engine/reference", "./backend/engine/savedview",
 	"./backend/engine/sitemove", "./backend/engine/trait", "./backend/engine/visibility", "./backend/engine/workflow",
-	"./backend/format/icalendar", "./backend/format/mail", "./backend/format/sms", "./backend/format/tabular",
+	"./backend/format/charset", "./backend/format/icalendar", "./backend/format/mail", "./backend/format/sms", "./backend/format/tabular",
 	"./backend/exchange/dates", "./backend/exchange/markup", "./backend/exchange/snipeit", "./backend/exchange/vocabulary",
 	"./backend/exchange/pagematch", "./backend/service/...", "./backend/itsm/...", "./sync/session", "./sync/backup/plan",
 }
