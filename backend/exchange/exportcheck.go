@@ -16,9 +16,8 @@ const exportProbeLines = 20
 func RequireExport(from io.ReadSeeker) error {
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
-	plain := newFastParser()
 	for n := 0; n < exportProbeLines && scanner.Scan(); n++ {
-		if read, err := parseLine(plain, scanner.Bytes()); err == nil && read.Kind != "" && read.ID != (record.ID{}) {
+		if read, err := parseLine(scanner.Bytes()); err == nil && read.Kind != "" && read.ID != (record.ID{}) {
 			_, err := from.Seek(0, io.SeekStart)
 			return err
 		}

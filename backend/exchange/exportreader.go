@@ -4,7 +4,10 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
-	"encoding/json"
+	jsonv1 "encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
+	"errors"
 	"io"
 	"runtime"
 	"slices"
@@ -18,8 +21,7 @@ import (
 	"holdfast/backend/itsm/change"
 )
 
-// ExportReader is the Source for a file that Write produced. It is not safe for concurrent use. It parses ahead on all cores, because
-// parsing takes most of an import's time.
+// ExportReader is the Source for a file that Write produced. It is not safe for concurrent use. It parses ahead on all cores.
 type ExportReader struct {
 	Currencies money.Currencies // of the importing organisation
 	Priority   *priority.Gate
@@ -33,7 +35,6 @@ type ExportReader struct {
 	ahead   []bufferedLine
 	text    []byte // the lines in ahead, until they are parsed
 	endErr  error  // io.EOF, or the error that follows the buffered lines
-	parsers []*fastParser
 
 	importer  Importer
 	survey    exportSurvey
@@ -115,43 +116,52 @@ func (r *ExportReader) fillBuffer() {
 // parseBuffer parses the buffered lines in parallel.
 func (r *ExportReader) parseBuffer() {
 	var taken atomic.Int64
-	work := func(parser *fastParser) {
+	work := func() {
 		for i := int(taken.Add(1)) - 1; i < len(r.ahead); i = int(taken.Add(1)) - 1 {
 			<-r.Priority.Open()
 			line := &r.ahead[i]
-			line.item, line.err = r.lineToItem(parser, line.number, line.raw)
+			line.item, line.err = r.lineToItem(line.number, line.raw)
 			line.raw = nil
 		}
 	}
 	var others sync.WaitGroup
-	for len(r.parsers) < runtime.GOMAXPROCS(0) {
-		r.parsers = append(r.parsers, newFastParser())
+	for range runtime.GOMAXPROCS(0) - 1 {
+		others.Go(work)
 	}
-	for _, reader := range r.parsers[1:] {
-		others.Go(func() { work(reader) })
-	}
-	work(r.parsers[0])
+	work()
 	others.Wait()
 }
 
-// parseLine parses a line with the fast parser, falling back to encoding/json.
-func parseLine(parser *fastParser, raw []byte) (exportLine, error) {
-	if read, ok := parser.parse(raw); ok {
-		return read, nil
+var lineOptions = json.JoinOptions(
+	jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true), json.WithUnmarshalers(json.UnmarshalFromFunc(unmarshalScalar)),
+)
+
+// unmarshalScalar keeps the digits of a number, which a float would round. It also reads strings, which saves reflection for most values.
+func unmarshalScalar(decoder *jsontext.Decoder, value *any) error {
+	kind := decoder.PeekKind()
+	if kind != jsontext.KindNumber && kind != jsontext.KindString {
+		return errors.ErrUnsupported
 	}
-	var read exportLine
-	decoder := json.NewDecoder(bytes.NewReader(raw))
-	decoder.UseNumber()
-	err := decoder.Decode(&read)
-	return read, err
+	token, err := decoder.ReadToken()
+	if kind == jsontext.KindNumber {
+		*value = jsonv1.Number(token.String())
+	} else {
+		*value = token.String()
+	}
+	return err
+}
+
+func parseLine(raw []byte) (line exportLine, err error) {
+	err = json.Unmarshal(raw, &line, lineOptions)
+	return line, err
 }
 
 // lineToItem turns one line into an item that creates its record, completes an equivalent existing one, or carries an attachment chunk;
 // existing records and clusterKinds are skipped. A line that is unreadable, of a newer format or an unknown kind becomes an item with a
 // Problem. Errors come from the store.
-func (r *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (Item, error) {
+func (r *ExportReader) lineToItem(number int, raw []byte) (Item, error) {
 	item := Item{Line: number}
-	read, err := parseLine(parser, raw)
+	read, err := parseLine(raw)
 	if err != nil {
 		item.Problem = i18n.T("exchange.invalidLine", "The line is not a record from a Holdfast export.")
 		return item, nil

@@ -41,9 +41,9 @@ func (r *ExportReader) Survey(from io.ReadSeeker, directory *Directory, importer
 	r.survey = exportSurvey{sites: map[string]bool{}, restrictions: map[record.ID]record.ID{}, arrivals: map[record.ID]string{}}
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
-	for parser := newFastParser(); scanner.Scan(); { // Next reports unreadable and overlong lines later
+	for scanner.Scan() { // Next reports unreadable and overlong lines later
 		<-r.Priority.Open()
-		r.survey.add(parser, scanner.Bytes())
+		r.survey.add(scanner.Bytes())
 	}
 	if r.idMap, err = newIDMap(r.views, directory, r.survey.mappable); err != nil {
 		return err
@@ -58,7 +58,7 @@ func (r *ExportReader) Survey(from io.ReadSeeker, directory *Directory, importer
 }
 
 // add notes one line. Most lines only contribute their site, and are not parsed.
-func (s *exportSurvey) add(parser *fastParser, raw []byte) {
+func (s *exportSurvey) add(raw []byte) {
 	_, rest, _ := bytes.Cut(raw, []byte(`"space":"`))
 	space, _, _ := bytes.Cut(rest, []byte(`"`))
 	if site := record.Space(space).Site(); site != "" {
@@ -67,7 +67,7 @@ func (s *exportSurvey) add(parser *fastParser, raw []byte) {
 	if !mayBeMapped(raw) && !slices.ContainsFunc(surveyMarks, func(mark []byte) bool { return bytes.Contains(raw, mark) }) {
 		return
 	}
-	line, err := parseLine(parser, raw)
+	line, err := parseLine(raw)
 	if err != nil || line.ID == (record.ID{}) {
 		return
 	}
