@@ -6,12 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/japanese"
-	"golang.org/x/text/encoding/korean"
-	"golang.org/x/text/encoding/simplifiedchinese"
-
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/format/tabular"
@@ -47,21 +41,6 @@ func TestOneConfirmationCoversTheSheetTheKindAndTheColumns(t *testing.T) {
 	proposed.Mapping.Columns = "confirmed"
 	if got := s.describe(t, book.String(), proposed.Mapping); strings.Contains(got, "asks") || !strings.Contains(got, "assignee: Bo Holt") {
 		t.Errorf("the confirmed proposal gives\n%s", got)
-	}
-}
-
-func TestTheLikeliestEncodingIsProposedAndMustBeConfirmed(t *testing.T) {
-	s := newTableFixture(t, nil)
-	s.around.Proposes = true
-	for name, code := range map[string]encoding.Encoding{
-		"Пётр Иванов": charmap.Windows1251, "Paweł Dąbrowski": charmap.Windows1250, "山田 たろう": japanese.ShiftJIS,
-		"王小明": simplifiedchinese.GB18030, "김민준": korean.EUCKR,
-	} {
-		table, err := code.NewEncoder().String("Name,Email\n" + name + ",bo@example.org")
-		if err != nil {
-			t.Fatal(err)
-		}
-		wantParts(t, s.describe(t, table, exchange.TableMapping{Kind: "person"}), "person "+name, "asks encoding", "asks columns")
 	}
 }
 

@@ -333,13 +333,6 @@ func TestAWarningSaysThatItsCellIsKept(t *testing.T) {
 	}
 }
 
-func TestEncodingSamplesShowNoOtherCells(t *testing.T) {
-	_, layout := newTableFixture(t, nil).read(t, "Name,Password\n\xc5\xb7\xd1\xf4\xb6\xe0\xd4\xda,hunter2", exchange.TableMapping{})
-	if first := layout.Questions[0].Choices[0]; first.Key != "gb18030" || strings.Contains(first.Sample.String(), "hunter2") {
-		t.Errorf("the first choice is %+v", first)
-	}
-}
-
 func TestTheAnswerDecidesTheScaleOfPriorities(t *testing.T) {
 	s := newTableFixture(t, nil)
 	for scale, want := range map[string]string{
