@@ -10,7 +10,6 @@ import (
 	_ "golang.org/x/image/tiff" // for image.Decode
 
 	"holdfast/backend/format/budget"
-	"holdfast/backend/format/sketch"
 )
 
 // pixelsMax bounds the time and memory for converting pictures in one call of Read. Further pictures are attached as they are.
@@ -43,32 +42,6 @@ func (b *bitmaps) showable(file File) File {
 		}
 	}
 	return b.done[file.Path]
-}
-
-// sketch returns the content of a file that shows shapes at the resolution of the main one's picture, or nil beyond the limits.
-func (b *bitmaps) sketch(shapes []sketch.Shape, main *sketch.Shape, asJPEG bool) []byte {
-	const scaleMin, sideMax, pixelsPerCorner = 4.0 / 3, 4000, 1000
-	area, scale := main.Extent(), 2.0
-	for _, shape := range shapes {
-		area = area.Union(shape.Extent())
-	}
-	if main.Picture != nil {
-		scale = max(float64(main.Picture.Bounds().Dx())/main.Box.Size().X, scaleMin)
-	}
-	side := max(area.Size().X, area.Size().Y)
-	scale = min(scale, sideMax/side)
-	work := area.Area() * scale * scale
-	for _, shape := range shapes {
-		work += shape.Extent().Area() * scale * scale
-		for _, path := range shape.Paths {
-			work += float64(pixelsPerCorner * len(path.Points))
-		}
-	}
-	if fits := side <= sketchedMax && work <= float64(croppedPixelsMax-b.croppedPixels); !fits {
-		return nil
-	}
-	b.croppedPixels += int(work)
-	return encoded(sketch.Draw(shapes, area, scale), asJPEG)
 }
 
 // stateRecords are the types of EMF records that draw nothing.

@@ -3,8 +3,11 @@ package document
 import (
 	"bytes"
 	"encoding/binary"
+	"image"
 	"slices"
 	"testing"
+
+	"golang.org/x/image/tiff"
 )
 
 // metafile returns an EMF file with one red pixel, followed by an empty record of a type.
@@ -28,4 +31,12 @@ func FuzzBitmap(f *testing.F) {
 			t.Errorf("got %q", got)
 		}
 	})
+}
+
+func TestATIFFPictureIsShown(t *testing.T) {
+	var content bytes.Buffer
+	if err := tiff.Encode(&content, image.NewGray(image.Rect(0, 0, 60, 60)), nil); err != nil {
+		t.Fatal(err)
+	}
+	expect(t, read(t, "a.md", "![](b.tif)", "b.tif", content.String()), "![](/f/b.tif.png)")
 }

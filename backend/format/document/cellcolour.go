@@ -2,10 +2,12 @@ package document
 
 import (
 	"cmp"
+	"encoding/hex"
 	"image/color"
 	"regexp"
 	"strings"
 
+	"golang.org/x/image/colornames"
 	"golang.org/x/net/html"
 )
 
@@ -60,4 +62,19 @@ func (d *draft) reportColours(row *html.Node) {
 			}
 		}
 	}
+}
+
+// hexColour parses a colour such as "#c00", "C00000" or "red". It returns zero for anything else.
+func hexColour(text string) color.NRGBA {
+	text, _, _ = strings.Cut(strings.TrimPrefix(text, "#"), " ")
+	if named, isName := colornames.Map[strings.ToLower(text)]; isName {
+		return color.NRGBA(named)
+	}
+	if len(text) == 3 {
+		text = string([]byte{text[0], text[0], text[1], text[1], text[2], text[2]})
+	}
+	if channels, err := hex.DecodeString(text); err == nil && len(channels) == 3 {
+		return color.NRGBA{channels[0], channels[1], channels[2], 255}
+	}
+	return color.NRGBA{}
 }

@@ -139,9 +139,9 @@ func spelling(text string) string {
 // sampleSizes are in bytes. Samples are compared instead of words, because formatting splits words and some scripts do not separate them.
 var sampleSizes = []int{16, 8, 5, 3}
 
-// samplesOf cuts a piece of text into samples of the largest size that fits. A list's label is skipped, because it is written anew.
+// samplesOf cuts a piece of text into samples of the largest size that fits.
 func samplesOf(piece string) (samples []string) {
-	letters := spelling(piece[len(typedLabel.FindString(piece)):])
+	letters := spelling(piece)
 	for _, size := range sampleSizes {
 		if len(letters) >= size {
 			for at := 0; at < len(letters); at += size {

@@ -1,7 +1,6 @@
 package document
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -41,15 +40,6 @@ func FuzzCloseEmptyElements(f *testing.F) {
 			t.Errorf("%q became %q", text, got)
 		}
 	})
-}
-
-func TestFloatingPicturesAreInReadingOrder(t *testing.T) {
-	picture := func(name string, top int) string {
-		return fmt.Sprintf(`<w:r><w:drawing><wp:anchor><wp:positionV><wp:posOffset>%d</wp:posOffset></wp:positionV><wp:wrapTopAndBottom/>
-			<wp:docPr descr="%s"/><a:blip r:embed="p"/></wp:anchor></w:drawing></w:r>`, top, name)
-	}
-	expect(t, read(t, "a.docx", docx("<w:p>"+picture("c", 3000000)+picture("b", 300000)+run("Step")+picture("a", 0)+"</w:p>")),
-		strings.ReplaceAll("![a]@\nStep\n![b]@\n![c]@", "@", "(/f/a.docx/word/media/1.png)"))
 }
 
 func TestFrontMatterWithoutAnOpeningLine(t *testing.T) {

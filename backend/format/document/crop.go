@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/format/budget"
 )
 
-// croppedPixelsMax bounds the time for cropping, reducing and drawing pictures in one call of Read.
+// croppedPixelsMax bounds the time for cropping and reducing pictures in one call of Read.
 const croppedPixelsMax = 500_000_000
 
 // crop holds the shares of a picture, from 0 to 1, that are hidden at its left, top, right and bottom.

@@ -68,7 +68,6 @@ type Page struct {
 
 	text       string
 	references []reference
-	distinct   map[string]bool // the lines that stood out in Word, by lineKey
 }
 
 // Markdown returns the page's text without its title. pageAddress is called with the Path of each linked page, and fileAddress with the

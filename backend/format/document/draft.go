@@ -115,7 +115,7 @@ func (d *draft) chooseTitle() {
 	if hasPeers && is(heading, "h1") && !sectionNumber.MatchString(words) && precedesIntroduction(d.body, heading) {
 		hasPeers = false
 	}
-	if (sectionName.MatchString(words) || isLabel(words)) && shared == 0 && all > 0 && !placeholderTitle.MatchString(name) {
+	if (sectionName.MatchString(words) || strings.HasSuffix(words, ":")) && shared == 0 && all > 0 && !placeholderTitle.MatchString(name) {
 		hasPeers = true // The heading would suit any document.
 	}
 	if d.Title == "" && (is(heading, "h1") && (!hasPeers || strings.Contains(d.windowTitle, words)) ||
@@ -143,7 +143,7 @@ func (d *draft) chooseTitle() {
 	if inWindow, _ := sharedWords(name, d.windowTitle); d.windowTitle != "" && inWindow == 0 && all > 0 && shared == all && !hasPeers {
 		d.windowTitle = words // The window shows only the name of the site.
 	}
-	if placeholderTitle.MatchString(name) && (!hasPeers || hasHeadingWords(words)) {
+	if placeholderTitle.MatchString(name) && (!hasPeers || readsAsTitle(words)) {
 		name = cmp.Or(words, name)
 	}
 	d.Title = cmp.Or(emptyBrackets.ReplaceAllString(cmp.Or(oneLine(d.Title), d.windowTitle), ""), capitalised(name), path.Base(d.Path))
@@ -174,6 +174,16 @@ func mayBeTitle(words string) bool {
 	label, _, _ := strings.Cut(fold(words), ":")
 	return words != "" && !among(label, "note tip info warning caution danger important") &&
 		!sectionName.MatchString(words) && !sectionNumber.MatchString(words) && !strings.HasSuffix(words, ":")
+}
+
+// sectionNumber matches the start of a heading such as "2.1 Keys" or "Step 3".
+var sectionNumber = regexp.MustCompile(`^(\d\d?(\.\d\d?)*(\.?\s|\.\p{Lu})|` +
+	`(?i:step|schritt|phase|part|teil|section|abschnitt|chapter|kapitel) (\d|[IVX]+\b))`)
+
+// readsAsTitle reports whether a text is short and no sentence, as a title is.
+func readsAsTitle(text string) bool {
+	const wordsMax, bytesMax = 12, 200
+	return text != "" && len(text) <= bytesMax && len(strings.Fields(text)) <= wordsMax && !strings.ContainsAny(text[len(text)-1:], ".,;!")
 }
 
 // sectionName matches the headings that only name the first section.

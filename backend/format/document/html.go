@@ -2,9 +2,12 @@ package document
 
 import (
 	"cmp"
+	"regexp"
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"holdfast/backend/format/wordmarkup"
 )
 
 const (
@@ -30,6 +33,9 @@ func (d *draft) readHTML(f *folder, text string) error {
 	if d.body = find(root, "body"); d.body == nil {
 		return invalid(empty)
 	}
+	if !wordmarkup.Normalise(d.body) {
+		d.warn(unknownSymbols)
+	}
 	d.expect(d.body, unseenInHTML, "")
 	d.readHead(f, root)
 	d.readOrigin(root, text)
@@ -51,12 +57,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 	}
 	if !d.fromConfluence {
 		d.Title = cmp.Or(d.Title, d.titleInHeading())
-		d.readStyledTitle()
-		d.readOutline()
 	}
-	readMonospacedLines(d.body)
-	readPreservedLines(d.body)
-	continueItems(d.body)
 	return nil
 }
 
@@ -143,6 +144,8 @@ func holdsLineNumbers(cell *html.Node) bool {
 	isBesideCode := previousElement(cell) == nil && find(cell, "pre") != nil && len(findAll(cell.Parent, "pre")) == 2
 	return (isBesideCode || matches(cell, ".gutter")) && strings.Trim(oneLine(textOf(cell)), "0123456789 ") == ""
 }
+
+var contentsTitle = regexp.MustCompile(`(?i)^[^\pL\d]*((table of )?contents?|(on|in) this (page|article)|inhalt(sverzeichnis)?):?$`)
 
 // omitContents removes a generated table of contents together with the heading above it.
 func (d *draft) omitContents(contents *html.Node) {

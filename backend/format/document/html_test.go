@@ -190,3 +190,17 @@ func TestAnArrowThatWordSavedApartFromItsPictureIsReported(t *testing.T) {
 	expect(t, read(t, "a.htm", "<p><span style='mso-ignore:vglayout;position:absolute'><img src=1.png></span><img src=2.png>",
 		"1.png", png, "2.png", png), "![](/f/1.png)![](/f/2.png)", markersMoved)
 }
+
+func TestProseInAWrapperForCodeStaysProse(t *testing.T) {
+	expect(t, read(t, "a.html", `<p>Read this.<div class=container><div class=line><code>ls</code><h2>Next</h2><p>Ask us.</div></div>`),
+		"Read this.\n`ls`\n## Next\nAsk us.")
+}
+
+func TestChaptersInALayoutTableKeepTheirHeadings(t *testing.T) {
+	prose := strings.TrimSpace(strings.Repeat("Restart the service on both nodes. ", 10))
+	table, want := "<table>", ""
+	for _, title := range strings.Fields("Prepare Install Check Finish") {
+		table, want = table+"<tr><td></td><td><h2>"+title+"</h2><p>"+prose, want+"## "+title+"\n"+prose+"\n"
+	}
+	expect(t, read(t, "a.html", table), strings.TrimSpace(want))
+}

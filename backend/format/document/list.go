@@ -10,7 +10,7 @@ import (
 	"golang.org/x/net/html"
 )
 
-// Word has no lists, only paragraphs, which its readers mark with these attributes.
+// Word has no lists, only paragraphs, which its reader marks with these attributes.
 const (
 	itemLevel   = "data-item-level"  // greater for an item that is indented further
 	itemLabel   = "data-item-label"  // such as "3." or "b)"; empty for a bullet, and missing if the paragraph continues an item
@@ -18,8 +18,9 @@ const (
 )
 
 var (
-	decimalLabel = regexp.MustCompile(`^\(?(\d{1,8})[-.)、．]?$`)
-	listStyle    = regexp.MustCompile(`(lower|upper)-(alpha|latin|roman)`)
+	decimalLabel  = regexp.MustCompile(`^\(?(\d{1,8})[-.)、．]?$`)
+	leadingNumber = regexp.MustCompile(`^\d+(\.\d+)*`)
+	listStyle     = regexp.MustCompile(`(lower|upper)-(alpha|latin|roman)`)
 	// listFormats gives Word's names for the numerals of HTML and CSS.
 	listFormats = map[string]string{
 		"a": "lowerLetter", "lower-alpha": "lowerLetter", "lower-latin": "lowerLetter", "i": "lowerRoman", "lower-roman": "lowerRoman",

@@ -111,3 +111,7 @@ func TestTheWikiOfGitHubPutsTheLabelFirst(t *testing.T) {
 	expect(t, read(t, "A.md", "[[B|C]]", "B.md", "x", "C.md", "x", "Home.md", "x"), "[B](/p/C.md)")
 	expect(t, read(t, "A.md", "[[B|C]]", "B.md", "x", "C.md", "x", "Home.md", "x", ".obsidian/app.json", "{}"), "[C](/p/B.md)")
 }
+
+func TestClosingTagsInIndentedCodeAreNoTemplateTags(t *testing.T) {
+	expect(t, read(t, "a.md", "Add:\n\n    <Location /x>\n    </Location>"), "Add:\n```\n<Location /x>\n</Location>\n```")
+}

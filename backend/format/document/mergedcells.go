@@ -22,7 +22,7 @@ func continueMergedCells(rows [][]*html.Node, texts [][]string) {
 			isShort := len(text) <= shortBytesMax && !strings.Contains(text, markdown.CellBreak) && find(cell, "img") == nil
 			end := min(x+min(number(attribute(cell, "colspan"), 1), columnsMax), len(texts[y]))
 			isSectionTitle := x == 0 && end == len(texts[y]) && find(cell, "pre") == nil && !strings.Contains(text, markdown.CellBreak) &&
-				hasHeadingWords(oneLine(textOf(cell)))
+				readsAsTitle(oneLine(textOf(cell)))
 			for right := x + 1; right < end && !isSectionTitle; right++ {
 				if texts[0][right] != "" { // Word also merges cells merely to give rows different widths.
 					texts[y][right] = "←"

@@ -64,11 +64,9 @@ var (
 	contentsRemoved = i18n.T("document.contentsRemoved", "The table of contents was left out.")
 	embeddedObjects = i18n.T("document.embeddedObjects",
 		"Shapes, charts or embedded media are not shown. Add them as pictures if you need them.")
-	formulas       = i18n.T("document.formulas", "Equations were converted to plain text. Compare them with the original.")
-	marksEstimated = i18n.T("document.marksEstimated",
-		"Arrows, frames or labels were drawn onto a picture at an estimated position. Compare it with the original.")
+	formulas     = i18n.T("document.formulas", "Equations were converted to plain text. Compare them with the original.")
 	markersMoved = i18n.T("document.markersMoved",
-		"Small pictures that lay on top of others are shown below them. If they mark places, insert a screenshot of the whole instead.")
+		"Pictures, shapes and text boxes are not laid on top of each other. Check that nothing confidential was covered by one of them.")
 	marginPictureRemoved = i18n.T("document.marginPictureRemoved", "A picture in the header or footer was left out.")
 	hiddenText           = i18n.T("document.hiddenText", "Hidden text was left out.")
 	moreWarnings         = i18n.T("document.moreWarnings", "Further warnings are not listed. Compare the page with the original.")
@@ -78,10 +76,8 @@ var (
 	sectionLinks         = i18n.T("document.sectionLinks", "Links to places in the same page that have no heading lead to the section around them, or became text.")
 	tableSimplified      = i18n.T("document.tableSimplified",
 		"Merged, nested or surplus table cells were simplified. Their text was kept; a merged cell is repeated, or an arrow points to it.")
-	tableUnrolled   = i18n.T("document.tableUnrolled", "A table with code blocks or too many columns was converted to paragraphs.")
-	trackedChanges  = i18n.T("document.trackedChanges", "Tracked changes were accepted, so deleted text was left out.")
-	headingsGuessed = i18n.T("document.headingsGuessed",
-		"The document marks no headings, so lines that look like headings became headings.")
+	tableUnrolled  = i18n.T("document.tableUnrolled", "A table with code blocks or too many columns was converted to paragraphs.")
+	trackedChanges = i18n.T("document.trackedChanges", "Tracked changes were accepted, so deleted text was left out.")
 	scriptsRemoved = i18n.T("document.scriptsRemoved",
 		"Scripts were removed, and the HTML around them was read as formatting. If they are examples, put them in a code block.")
 	scriptedContent = i18n.T("document.scriptedContent",
@@ -102,10 +98,7 @@ func shapeRemoved(words string) i18n.Text {
 		"A shape or diagram at or below “{{.text}}” is not shown. Add it as a picture if you need it.", "text", words)
 }
 
-func highlightsRemoved(passages string) i18n.Text {
-	return i18n.T("document.highlightsRemoved",
-		"The text refers to colours, which are not kept. Coloured passages include: {{.text}}.", "text", passages)
-}
+var highlightsRemoved = i18n.T("document.highlightsRemoved", "Highlighted text was kept without its colour.")
 
 func cropIgnored(name string) i18n.Text {
 	return i18n.T("document.cropIgnored",
@@ -196,10 +189,6 @@ func propertiesRemoved(names string) i18n.Text {
 func remotePicture(address string) i18n.Text {
 	return i18n.T("document.remotePicture",
 		"Pictures on web servers, such as {{.address}}, were not downloaded. Add them yourself if you need them.", "address", address)
-}
-
-func calloutsRemoved(labels string) i18n.Text {
-	return i18n.T("document.calloutsRemoved", "These labels on pictures or drawings were left out: {{.labels}}.", "labels", labels)
 }
 
 func targetGuessed(address, name string) i18n.Text {

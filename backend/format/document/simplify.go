@@ -37,6 +37,13 @@ func styleOf(node *html.Node) string {
 	return strings.Join(strings.Fields(strings.ToLower(attribute(node, "style"))), "")
 }
 
+// styleValue returns one value of an element's style.
+func styleValue(node *html.Node, name string) string {
+	_, rest, _ := strings.Cut(";"+styleOf(node), ";"+name+":")
+	text, _, _ := strings.Cut(rest, ";")
+	return text
+}
+
 func isHidden(node *html.Node) bool {
 	return hasAttribute(node, "hidden") || hiddenStyle.MatchString(styleOf(node)) || is(node, "dialog") && !hasAttribute(node, "open")
 }

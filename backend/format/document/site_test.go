@@ -42,16 +42,6 @@ func TestRemotePicturesShareOneWarning(t *testing.T) {
 		"[a](https://example.org/a.png)\n[b](https://example.org/b.png)", remotePicture("https://example.org/a.png"))
 }
 
-func TestBoldLinesBelowATitleOrLargerHeadingsAreHeadings(t *testing.T) {
-	const text = "Restart the service and then check its log."
-	const sections = "<p><b>Setup</b><p>" + text + "<p><b>Database</b><p>" + text + "<p><b>Web server</b><p>" + text
-	const want = "## Setup\n" + text + "\n## Database\n" + text + "\n## Web server\n" + text
-	expect(t, read(t, "a.html", "<h1>Guide</h1>"+sections), want, headingsGuessed)
-	const large = `<p style="font-size:16pt"><b>`
-	expect(t, read(t, "a.html", "<h1>Guide</h1>"+large+"Deployment</b><p>"+text+sections+large+"Issues</b><p>"+text),
-		"## Deployment\n"+text+"\n"+strings.ReplaceAll(want, "##", "###")+"\n## Issues\n"+text, headingsGuessed)
-}
-
 func TestASectionIsNoTitle(t *testing.T) {
 	for source, want := range map[string][2]string{
 		"# Stopping\na\n# Starting": {"Start and stop", "# Stopping\na\n# Starting"},

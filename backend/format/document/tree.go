@@ -302,3 +302,11 @@ func parseXML(text string) (*html.Node, error) {
 	}
 	return nil, invalid(tooDeep)
 }
+
+func copyOf(node *html.Node) *html.Node {
+	copied := &html.Node{Type: node.Type, Data: node.Data, Attr: slices.Clone(node.Attr)}
+	for inner := range node.ChildNodes() {
+		copied.AppendChild(copyOf(inner))
+	}
+	return copied
+}

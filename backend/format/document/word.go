@@ -19,26 +19,19 @@ import (
 type word struct {
 	*draft
 	wordStyles
-	entries       map[string]*zip.File // by folded path
-	reader        *reader              // for its budget
-	relations     map[string]relation  // of the part that is being read, by id
-	fields        []*field             // the open ones, the innermost last
-	notes         []string             // in the order of their first reference, such as "footnote2"
-	noteNumbers   map[string]int
-	boxes         []*html.Node // the text boxes of the current paragraph
-	charts        []*html.Node // the tables that stand for its charts
-	floats        []float      // its floating pictures
-	clauses       []clause     // the numbered paragraphs
-	isTypewritten bool         // a monospaced font does not mean code
-	isUnderlined  bool         // the result of isUnderlinedLine for the current paragraph
-	isEastAsian   bool         // and that of isEastAsianProse
-	titles        int          // the paragraphs in the style of a title; two in a row count as one
-	title         *html.Node   // the first of them
-	bitmaps       *bitmaps
-	theme         *html.Node // the colours of shapes
-	shapes        int        // those that could not be shown
-	sketches      int        // the pictures that have been drawn
-	err           error      // why the first unreadable part failed
+	entries     map[string]*zip.File // by folded path
+	reader      *reader              // for its budget
+	relations   map[string]relation  // of the part that is being read, by id
+	fields      []*field             // the open ones, the innermost last
+	notes       []string             // in the order of their first reference, such as "footnote2"
+	noteNumbers map[string]int
+	boxes       []*html.Node // the text boxes of the current paragraph
+	below       []*html.Node // its floating pictures, and the tables that stand for its charts
+	losesShape  bool         // it has a shape that cannot be shown
+	inMargin    bool         // a header or footer is being read, whose shapes only decorate the page
+	place       string       // the first words of the last paragraph that has any
+	titles      []*html.Node // the paragraphs in the style of a title
+	err         error        // why the first unreadable part failed
 }
 
 // relation is the path of another part, or an address outside the file.
@@ -52,7 +45,7 @@ func (r *reader) readWord(d *draft, content []byte) error {
 	if err != nil {
 		return err
 	}
-	w := &word{draft: d, bitmaps: &r.bitmaps, reader: r, entries: map[string]*zip.File{}, noteNumbers: map[string]int{}}
+	w := &word{draft: d, reader: r, entries: map[string]*zip.File{}, noteNumbers: map[string]int{}}
 	for _, entry := range entries {
 		w.entries[fold(within("", entry.Name))] = entry
 	}
@@ -67,24 +60,20 @@ func (r *reader) readWord(d *draft, content []byte) error {
 		w.part(cmp.Or(w.related("numbering"), "word/numbering.xml")))
 	d.body = element("body")
 	w.expect(body, unseenInWord, "t")
-	w.drawMarks(body)
-	dropPastedLevels(body)
-	w.splitAtBoldLines(body)
-	w.survey(body)
-	w.reportHighlights(body)
 	w.blocks(d.body, body)
-	alignClauses(w.clauses)
-	d.removeCallouts()
-	d.readTypedFences()
-	readIndentedCode(d.body)
-	readTypedCommands(d.body)
-	readTypedItems(d.body)
+	w.takeTitle()
 	continueItems(d.body)
-	d.readOutline()
-	d.noteMissedHeadings()
+	w.reportOverlaps(body)
 	w.reportMargins(body)
 	w.appendNotes()
 	return w.err
+}
+
+// takeTitle names the page after its paragraph in the style of a title. If there are several, they only head its sections.
+func (w *word) takeTitle() {
+	if len(w.titles) == 1 {
+		w.Title = textOf(w.titles[0])
+	}
 }
 
 // part returns the root element of an XML part, or nil if it is missing or unreadable.
@@ -155,7 +144,9 @@ func (w *word) reportMargins(body *html.Node) {
 		if name := w.relations[attribute(reference, "id")].target; !seen[name] {
 			seen[name] = true
 			content := element("div")
+			w.inMargin = true
 			w.blocks(content, w.part(name))
+			w.inMargin = false
 			if text := oneLine(textOf(content)); strings.Trim(text, "0123456789 -/") != "" {
 				w.warn(marginRemoved(fmt.Sprintf("%.300s", text)))
 			} else if find(content, "img") != nil {
@@ -261,7 +252,7 @@ var (
 	contentsStyle = regexp.MustCompile(`^toc ?(\d|heading)$`)
 )
 
-// paragraph converts a paragraph, followed by its text boxes.
+// paragraph converts a paragraph, followed by its floating pictures, charts and text boxes.
 func (w *word) paragraph(into, node *html.Node) {
 	properties := child(node, "pPr")
 	style := value(properties, "pStyle")
@@ -270,17 +261,8 @@ func (w *word) paragraph(into, node *html.Node) {
 		p = add(into, "p")
 	}
 	p.Attr = nil
-	w.isUnderlined, w.isEastAsian = isUnderlinedLine(node), isEastAsianProse(textOf(node))
 	w.inlines(p, node, style)
-	floats := w.floats
-	w.floats = nil
-	for _, f := range floats {
-		remove(f.picture)
-	}
-	if isBlank(p) { // The pictures are its content.
-		placeFloats(into, p, floats)
-		floats = nil
-	}
+	w.reportShapes(p)
 	mark := child(properties, "rPr")
 	switch {
 	case contentsStyle.MatchString(w.nameOf(style)) && (len(w.fields) > 0 || find(node, "hyperlink fldChar") != nil ||
@@ -293,14 +275,13 @@ func (w *word) paragraph(into, node *html.Node) {
 	default:
 		w.classify(p, node, style)
 	}
-	placeFloats(into, p, floats)
-	for _, table := range w.charts {
-		into.AppendChild(table)
+	for _, block := range w.below {
+		into.AppendChild(block)
 	}
 	boxes := w.boxes
-	w.boxes, w.charts = nil, nil
+	w.boxes, w.below = nil, nil
 	for _, box := range boxes {
-		w.blocks(add(into, "blockquote", "class", "text-box"), box)
+		w.blocks(add(into, "blockquote"), box)
 	}
 }
 
@@ -310,34 +291,19 @@ func isContentsEntry(paragraph *html.Node) bool {
 		value(find(child(paragraph.Parent.Parent, "sdtPr"), "docPartObj"), "docPartGallery") == "Table of Contents"
 }
 
-// classify makes a converted paragraph a title, heading, list item, quote or line of code.
+// classify makes a converted paragraph a title, heading, list item, quote or line of code, as far as its style or numbering says so.
 func (w *word) classify(p, source *html.Node, style string) {
 	properties := child(source, "pPr")
 	label, level, isItem := w.nextLabel(properties, style)
-	setAttribute(p, "style", "font-size:"+strconv.Itoa(w.halfPoints(source, style)/2)+"pt")
-	setAttribute(p, ink, w.inkOf(source, style))
 	setAttribute(p, bookmarks, bookmarksOf(source))
-	if w.isDecorated(source, style) {
-		setAttribute(p, decorated, "")
-	}
 	setAttribute(p, indentation, strconv.Itoa(indentOfParagraph(cmp.Or(child(properties, "ind"), w.inherited(style, "pPr", "ind")))))
-	name, heading := w.nameOf(style), w.headingLevel(properties, style)
-	if among(name, titleStyles) {
-		heading = 1
-	} else if label != "" && !isBlank(p) && is(p.Parent, "body") {
-		list := cmp.Or(child(child(properties, "numPr"), "numId"), w.inherited(style, "pPr", "numPr", "numId"))
-		w.clauses = append(w.clauses, clause{p, attribute(list, "val"), label, level, heading})
-	}
+	name, heading, hasWords := w.nameOf(style), w.headingLevel(properties, style), oneLine(textOf(p)) != ""
 	switch {
-	case among(name, titleStyles) && w.titles <= 1 && w.Title == "" && !isBlank(p) && !followsContent(p):
-		w.Title, w.title, p.Data = withoutContentsTitle(textOf(p)), p, "h1"
-	case among(name, titleStyles) && w.titles == 1 && w.title != nil && w.title.Parent == p.Parent && !isBlank(p):
-		remove(p)
-		p.Data = "span"
-		addText(w.title, " ")
-		w.title.AppendChild(p)
-		w.Title = textOf(w.title)
-	case heading > 0 && isHeadingText(p):
+	case among(name, "title titel") && hasWords && len(w.titles) > 0 && p.PrevSibling == w.titles[len(w.titles)-1]:
+		joinPrevious(p, " ")
+	case among(name, "title titel") && hasWords:
+		p.Data, w.titles = "h1", append(w.titles, p)
+	case heading > 0 && hasWords:
 		p.Data = "h" + strconv.Itoa(min(heading, 6))
 		p.InsertBefore(textNode(label+" "), p.FirstChild)
 	case isItem && isBlank(p) && is(p.Parent, "td"): // It numbers the row.
@@ -345,16 +311,9 @@ func (w *word) classify(p, source *html.Node, style string) {
 	case isItem:
 		setAttribute(p, itemLevel, strconv.Itoa(level))
 		setAttribute(p, itemLabel, label)
-	case find(p, "img") == nil && (codeStyle.MatchString(name) && !hasProseFont(source) || isCode(p) ||
-		isBlank(p) && is(p.PrevSibling, "pre")):
-		if is(p.PrevSibling, "pre") {
-			addText(p.PrevSibling, "\n")
-			code := p.PrevSibling
-			remove(p)
-			p.Data = "span"
-			code.AppendChild(p)
-		} else {
-			p.Data = "pre"
+	case find(p, "img") == nil && (codeStyle.MatchString(name) || isCode(p) || isBlank(p) && is(p.PrevSibling, "pre")):
+		if p.Data = "pre"; is(p.PrevSibling, "pre") {
+			joinPrevious(p, "\n")
 		}
 	case strings.HasSuffix(name, "quote") || name == "block text" || name == "quotations":
 		p.Data = "blockquote"
@@ -362,10 +321,49 @@ func (w *word) classify(p, source *html.Node, style string) {
 		setAttribute(p, itemLevel, strconv.Itoa(level+1))
 	case name == "list paragraph" || strings.HasPrefix(name, "list continue"):
 		setAttribute(p, itemLevel, strconv.Itoa(listLevels*levelStep))
+	default:
+		keepIndentation(p)
 	}
 }
 
-// isCode reports whether a paragraph has words, and all of them are in a monospaced font and neither linked nor struck out.
+// joinPrevious makes a paragraph the end of the block before it.
+func joinPrevious(p *html.Node, separator string) {
+	block := p.PrevSibling
+	remove(p)
+	p.Data = "span"
+	addText(block, separator)
+	block.AppendChild(p)
+}
+
+// keepIndentation protects the spaces that begin a paragraph's lines, because they have a meaning in pasted YAML or Python.
+func keepIndentation(p *html.Node) {
+	if is(p.Parent, "td") {
+		return
+	}
+	var spaces strings.Builder
+	beginsLine := true
+	for _, node := range slices.Collect(p.Descendants()) {
+		if is(node, "br img") {
+			beginsLine = is(node, "br")
+			spaces.Reset()
+		} else if beginsLine && isText(node) {
+			words := strings.TrimLeft(node.Data, " \t\u00a0")
+			spaces.WriteString(printable(strings.TrimSuffix(node.Data, words)))
+			if beginsLine = words == ""; !beginsLine && spaces.Len() > 1 && !strings.Contains(spaces.String(), "\t") {
+				outer := node
+				for outer.Parent != p && outer.PrevSibling == nil {
+					outer = outer.Parent
+				}
+				indent := element(verbatim)
+				addText(indent, strings.Repeat("&#32;", spaces.Len()))
+				outer.Parent.InsertBefore(indent, outer)
+				node.Data = words
+			}
+		}
+	}
+}
+
+// isCode reports whether a paragraph has words, and all of them are in a style for code and neither linked nor struck out.
 func isCode(p *html.Node) bool {
 	for node := range p.ChildNodes() {
 		if !is(node, "code") && !isBlank(node) {

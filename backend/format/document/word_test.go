@@ -57,24 +57,17 @@ func TestWord(t *testing.T) {
 		"| a |  |\n| --- | --- |\n| 1. b<br>2. c | 3\\. |", tableSimplified)
 }
 
-func TestWordLayout(t *testing.T) {
+func TestASectionBreakTakesNoNumber(t *testing.T) {
 	convert := func(body string) *Collection { return read(t, "a.docx", docx(body)) }
 	expect(t, convert(paragraph(`<w:numPr><w:numId w:val="1"/></w:numPr><w:sectPr/>`, "")+item(1, 0, "a")), "1. a")
-	expect(t, convert(paragraph("", "1. a")+paragraph("", "2) b")+paragraph("", "-5 °C")+paragraph("", "• c")), "1. a\n2. b\n-5 °C\n- c")
-	expect(t, convert("<w:p>"+run("a")+"<w:r><w:pict><w:txbxContent>"+paragraph("", "2")+"</w:txbxContent></w:pict></w:r></w:p>"),
-		"a", calloutsRemoved("2"))
 }
 
-func TestWordStylesAreJudgedByTheirUse(t *testing.T) {
+func TestWordStylesSymbolsAndFields(t *testing.T) {
 	inFont := func(style, font, text string) string {
 		return `<w:p><w:pPr><w:pStyle w:val="` + style + `"/></w:pPr><w:r><w:rPr><w:rFonts w:ascii="` + font + `"/></w:rPr><w:t>` +
 			text + "</w:t></w:r></w:p>"
 	}
-	const prose = "Call the desk before you begin."
-	typed := inFont("", "Courier New", prose)
 	for _, c := range [][2]string{
-		{inFont("HTMLPreformatted", "Arial", "a"), "a"},
-		{typed + typed + typed, prose + "\n" + prose + "\n" + prose},
 		{styled("Code", "a") + `<w:p><w:pPr><w:pStyle w:val="Code"/></w:pPr><w:hyperlink r:id="l">` + run("b") + "</w:hyperlink></w:p>",
 			"```\na\nb\n```\n[b](/p/b.md)"},
 		{styled("Title", "One") + paragraph("", "a") + styled("Title", "Two"), "# One\na\n# Two"},
@@ -93,15 +86,6 @@ func TestAWebPageInAWordFile(t *testing.T) {
 		"ä ![](/f/a.docx/word/c.mht/1/9f.png)")
 }
 
-func TestTypedFencesEncloseCode(t *testing.T) {
-	body := ""
-	for _, text := range []string{"```bash", "cd /srv", "make", "```", "Done"} {
-		body += "<p><r><t>" + text + "</t></r></p>"
-	}
-	file := zipped("word/document.xml", "<document><body>"+body+"</body></document>")
-	expect(t, read(t, "a.docx", file), "```bash\ncd /srv\nmake\n```\nDone")
-}
-
 func TestAHeadingStyleWithADeeperNumberIsADeeperHeading(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(paragraph("", "x")+styled("Own", "One")+styled("Sub", "Two"))), "x\n## One\n### Two")
 }
@@ -111,41 +95,9 @@ func TestWhiteTextAmidBlackIsHidden(t *testing.T) {
 	expect(t, read(t, "a.docx", docx("<w:p>"+run("stri")+white+run("ke")+"</w:p><w:p>"+white+"</w:p>")), "strike\nmark", hiddenText)
 }
 
-func TestWhatWordOnlyCallsAHeadingOrADescription(t *testing.T) {
-	expect(t, read(t, "a.docx", docx(paragraph("", "a")+styled("Own", "Setup.........3")+styled("Own", "Setup"))),
-		"a\nSetup.........3\n## Setup")
-	expect(t, read(t, "a.docx", docx(paragraph("", "a")+strings.Repeat(paragraph(`<w:outlineLvl w:val="0"/>`, "Click Next"), 10))),
-		"a"+strings.Repeat("\nClick Next", 10))
+func TestAPathIsNoDescriptionOfAPicture(t *testing.T) {
 	expect(t, read(t, "a.docx", docx(`<p><r><drawing><docPr descr="D:\Shots\Capture.PNG"/><blip embed="p"/></drawing></r></p>`)),
 		"![](/f/a.docx/word/media/1.png)")
-}
-
-func TestCodeInABoxAndProseInAFontForCode(t *testing.T) {
-	box := func(lines ...string) (body string) {
-		for _, text := range lines {
-			body += paragraph("", text)
-		}
-		return paragraph("", "a") + "<tbl><tr><tc>" + body + "</tc></tr></tbl>"
-	}
-	expect(t, read(t, "a.docx", docx(box("events {", "    worker_connections 1024; #连接数", "}"))),
-		"a\n```\nevents {\n    worker_connections 1024; #连接数\n}\n```")
-	expect(t, read(t, "a.docx", docx(box("+------+", "| ok   |", "+------+"))), "a\n```\n+------+\n| ok   |\n+------+\n```")
-	expect(t, read(t, "a.docx", docx(box("id = 1", "log = on", "sync = 1"))), "a\n```\nid = 1\nlog = on\nsync = 1\n```")
-	typed := func(text string) string {
-		return `<p><r><rPr><rFonts ascii="Consolas"/></rPr><t>` + text + "</t></r></p>"
-	}
-	expect(t, read(t, "a.docx", docx(typed("修改密码：")+typed("passwd root # 修改密码"))), "修改密码：\n```\npasswd root # 修改密码\n```")
-}
-
-func TestSubheadingsFollowAHeadingThatAnotherListNumbers(t *testing.T) {
-	const levels = `<lvl ilvl="0"><lvlText val="%1"/></lvl><lvl ilvl="1"><lvlText val="%1.%2"/></lvl>`
-	chapter := paragraph(`<pStyle val="Heading1"/><numPr><numId val="2"/></numPr>`, "a") + styled("Heading2", "b")
-	expect(t, read(t, "x.docx", zipped("word/document.xml", "<document><body>"+chapter+chapter+"</body></document>",
-		"word/styles.xml", `<styles><style styleId="Heading1"><pPr><numPr><numId val="1"/></numPr></pPr></style>
-			<style styleId="Heading2"><pPr><numPr><ilvl val="1"/><numId val="1"/></numPr></pPr></style></styles>`,
-		"word/numbering.xml", `<numbering><abstractNum abstractNumId="1">`+levels+`</abstractNum><abstractNum abstractNumId="2">`+levels+
-			`</abstractNum><num numId="1"><abstractNumId val="1"/></num><num numId="2"><abstractNumId val="2"/></num></numbering>`)),
-		"# 1 a\n## 1.1 b\n# 2 a\n## 2.1 b")
 }
 
 func TestAnAddressEndsWhereChineseProseGoesOn(t *testing.T) {
@@ -165,4 +117,56 @@ func TestNumeralsKeepTheirScript(t *testing.T) {
 			t.Errorf("%s: got %q, want %s", style, got, want)
 		}
 	}
+}
+
+func TestWordListsFollowTheirIndentation(t *testing.T) {
+	const picture = `<w:p><w:r><w:drawing><a:blip r:embed="p"/></w:drawing></w:r></w:p>`
+	expect(t, read(t, "a.docx", docx(item(1, 0, "a")+picture+item(1, 1, "b"))), "1. a\n   ![](/f/a.docx/word/media/1.png)\n   - a) b")
+	expect(t, read(t, "a.docx", docx(item(1, 0, "a")+paragraph(`<w:ind w:left="720"/>`, "b")+
+		paragraph(`<w:numPr><w:numId w:val="9"/></w:numPr><w:ind w:left="1440"/>`, "c")+item(1, 0, "d"))), "1. a\n   b\n   - c\n2. d")
+}
+
+func TestAColourThatIsACellsOnlyContentIsReported(t *testing.T) {
+	table := func(fill string) string {
+		row := `<w:tr><w:tc>` + paragraph("", "a") + `</w:tc><w:tc><w:tcPr><w:shd w:fill="` + fill + `"/></w:tcPr><w:p/></w:tc></w:tr>`
+		return docx("<w:tbl>" + row + row + "</w:tbl>")
+	}
+	const want = "| a |  |\n| --- | --- |\n| a |  |"
+	expect(t, read(t, "a.docx", table("FF0000")), want, coloursRemoved)
+	expect(t, read(t, "a.docx", table("D9E2F3")), want)
+}
+
+func TestATableOfContentsWithoutStylesIsLeftOut(t *testing.T) {
+	expect(t, read(t, "a.docx", docx(`<w:sdt><w:sdtPr><w:docPartObj><w:docPartGallery w:val="Table of Contents"/></w:docPartObj></w:sdtPr>`+
+		`<w:sdtContent><w:p><w:hyperlink w:anchor="a">`+run("Scope 1")+`</w:hyperlink></w:p></w:sdtContent></w:sdt>`+paragraph("", "x"))),
+		"x", contentsRemoved)
+}
+
+func TestASectionIsNoPartOfAnItemWithAnotherNumber(t *testing.T) {
+	d := newDraft("a.docx")
+	d.body = element("body")
+	for _, item := range [][3]string{{"4.", "1", "Use"}, {"4.1", "3", "Network"}, {"17.", "1", "Spam"}, {"4.2", "3", "Mail"}} {
+		addText(add(d.body, "p", itemLabel, item[0], itemLevel, item[1]), item[2])
+	}
+	if d.simplify(); d.write() != nil || !strings.Contains(d.text, "\n   - 4.1 Network") || !strings.Contains(d.text, "\n- 4.2 Mail") {
+		t.Errorf("got %q", d.text)
+	}
+}
+
+func TestWhatIsNotMarkedUpStaysAsItWasTyped(t *testing.T) {
+	const large = `<p><r><rPr><b/><sz val="40"/></rPr><t>Setup</t></r></p>`
+	body := large + paragraph("", "1. Stop it") + paragraph("", "sudo reboot") + large + paragraph("", "spec:") +
+		"<p>" + run("  ") + run("name: a") + "<r><br/><t>    port: 1</t></r></p>"
+	c := read(t, "a.docx", docx(body))
+	expect(t, c, "**Setup**\n1\\. Stop it\nsudo reboot\n**Setup**\nspec:\n&#32;&#32;name: a\n&#32;&#32;&#32;&#32;port: 1")
+}
+
+func TestAPageThatWordSavedKeepsItsSymbolsAndLevels(t *testing.T) {
+	item := func(level, font, label, text string) string {
+		return `<p class=MsoListParagraph style="mso-list:l0 level` + level + ` lfo1"><span style="font-family:` + font +
+			`"><span style="mso-list:Ignore">` + label + `&nbsp;&nbsp; </span></span>` + text + "</p>"
+	}
+	page := item("1", "Arial", "100.", "Room") + item("2", "Wingdings", "&sect;", "Screens") + item("1", "Arial", "101.", "Desk") +
+		`<p class=MsoNormal>Files <span style="font-family:Wingdings">&agrave;</span> <font face=Symbol>abgdez</font>`
+	expect(t, read(t, "a.html", page), "100. Room\n     - Screens\n101. Desk\nFiles → αβγδεζ")
 }

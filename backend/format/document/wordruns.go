@@ -2,7 +2,6 @@ package document
 
 import (
 	"cmp"
-	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -131,8 +130,7 @@ func (w *word) run(into, node *html.Node, style string) {
 			formatted = nil
 		default:
 			if formatted == nil {
-				isCode := monospace.MatchString(font) && !w.isTypewritten && !w.isEastAsian || codeStyle.MatchString(w.nameOf(ownStyle))
-				formatted = w.addFormat(into, property, isCode && !setsProseFont(node))
+				formatted = w.addFormat(into, property, codeStyle.MatchString(w.nameOf(ownStyle)))
 			}
 			w.runContent(formatted, part, font)
 		}
@@ -170,8 +168,11 @@ func (w *word) addFormat(into *html.Node, property func(name string) *html.Node,
 			into = add(into, name)
 		}
 	}
+	if !among(cmp.Or(attribute(property("highlight"), "val"), "none"), "none white") {
+		w.warn(highlightsRemoved)
+	}
 	wrap("code", isCode)
-	wrap("b", isOn(property("b")) || w.isUnderlined)
+	wrap("b", isOn(property("b")))
 	wrap("i", isOn(property("i")))
 	wrap("s", isOn(property("strike")) || isOn(property("dstrike")))
 	wrap("sup", position == "superscript")
@@ -225,81 +226,12 @@ func (w *word) runContent(into, node *html.Node, font string) {
 	case "commentReference":
 		w.warn(commentsRemoved)
 	case "contentPart": // It is handwriting.
-		w.reportShape(node)
+		w.losesShape = true
 	case "ruby":
 		w.inlines(into, child(node, "rubyBase"), "")
 		addText(into, "("+oneLine(textOf(child(node, "rt")))+")")
 	case "drawing", "pict", "object":
-		if find(node, "blip imagedata txbxContent wsp chart relIds line") == nil && attribute(child(node, "rect"), "hr") == "" {
-			w.reportShape(node)
-		}
-		properties := find(node, "docPr shape")
-		address := cmp.Or(w.address(attribute(child(properties, "hlinkClick"), "id")), attribute(child(node, legacyShapes), "href"))
-		link := add(into, "a", "href", address)
-		description := cmp.Or(attribute(properties, "descr"), attribute(properties, "alt"), attribute(properties, "title"))
-		if otherAddress.MatchString(description) { // Word notes where a picture was inserted from, which can name the author's account.
-			description = ""
-		}
-		if w.drawing(link, node, description); isBlank(link) && webAddress.MatchString(address) { // A shape or a text box is the link.
-			addText(link, cmp.Or(oneLine(description), shortAddress(address)))
-		}
-		if f, floats := floatOf(anchorOf(node), link); floats {
-			w.floats = append(w.floats, f)
-		}
-	}
-}
-
-// drawing converts the pictures, text boxes, embedded files and words of SmartArt in a drawing.
-func (w *word) drawing(into, parent *html.Node, description string) {
-	for _, node := range w.parts(parent) {
-		switch node.Data {
-		case "blip", "imagedata":
-			if address := attribute(node, sketched); address != "" {
-				add(into, "img", "src", address, "alt", description)
-			} else if id := pictureID(node); id != "" && !isSpacer(w.embedded[w.address(id)].Content) {
-				add(into, "img", "src", w.withCrop(w.address(id), cropOf(node)), "alt", description, "width", widthInWord(node))
-			}
-		case "chart":
-			name := w.relations[attribute(node, "id")].target
-			if table := chartTable(w.part(name)); table == nil {
-				w.reportShape(node)
-			} else {
-				w.charts = append(w.charts, table)
-				w.warn(chartAsTable)
-			}
-			delete(w.entries, fold(name)) // Its size was counted once.
-		case "wsp", "line": // They can be grouped with a picture, such as an arrow on a screenshot.
-			if find(node, "blip txbxContent") == nil {
-				w.reportShape(node)
-			}
-			w.drawing(into, child(node, "spPr"), description) // A picture can fill the shape.
-			w.drawing(into, node, description)
-		case "txbxContent":
-			w.boxes = append(w.boxes, node)
-		case "textpath":
-			addText(into, attribute(node, "string"))
-		case "OLEObject":
-			w.attachObject(into, node)
-		case "relIds":
-			name := w.relations[attribute(node, "dm")].target
-			for _, line := range findAll(w.part(name), "p") {
-				addText(add(into, "p"), textOf(line))
-			}
-			w.reportShape(node)
-			delete(w.entries, fold(name)) // Its size was counted once.
-		default:
-			w.drawing(into, node, description)
-		}
-	}
-}
-
-// attachObject links to an embedded file, such as a workbook.
-func (w *word) attachObject(into, node *html.Node) {
-	if address := w.address(attribute(node, "id")); address == "" {
-		w.reportShape(node)
-	} else {
-		addText(into, " ")
-		add(into, "img", "src", address, "alt", path.Base(address)) // What is no picture becomes a link with a warning.
+		w.graphic(into, node)
 	}
 }
 

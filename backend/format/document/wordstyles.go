@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -30,9 +29,7 @@ type wordStyles struct {
 	styles, lists, definitions map[string]*html.Node
 	counters                   map[*html.Node]map[int]int // by definition and level; the lists of one definition continue each other
 	nestings                   map[string]int             // of the last item, by list and level
-	defaultSize, defaultStyle  string
-	defaultParagraph           *html.Node
-	restarted                  map[*html.Node]bool // the overrides that have taken effect
+	restarted                  map[*html.Node]bool        // the overrides that have taken effect
 }
 
 func newWordStyles(styles, numbering *html.Node) wordStyles {
@@ -43,17 +40,10 @@ func newWordStyles(styles, numbering *html.Node) wordStyles {
 		}
 		return byID
 	}
-	defaultStyle := ""
-	for style := range children(styles, "style") {
-		if attribute(style, "type") == "paragraph" && among(attribute(style, "default"), "1 true") {
-			defaultStyle = attribute(style, "styleId")
-		}
-	}
 	return wordStyles{
-		nestings: map[string]int{}, defaultStyle: defaultStyle, defaultSize: attribute(find(child(styles, "docDefaults"), "sz"), "val"),
-		styles: index(styles, "style"), lists: index(numbering, "num"), definitions: index(numbering, "abstractNum"),
-		defaultParagraph: find(child(styles, "docDefaults"), "pPr"),
-		counters:         map[*html.Node]map[int]int{}, restarted: map[*html.Node]bool{},
+		nestings: map[string]int{},
+		styles:   index(styles, "style"), lists: index(numbering, "num"), definitions: index(numbering, "abstractNum"),
+		counters: map[*html.Node]map[int]int{}, restarted: map[*html.Node]bool{},
 	}
 }
 
@@ -111,50 +101,6 @@ func indentOfParagraph(indent *html.Node) int {
 	return (number(cmp.Or(attribute(indent, "left"), attribute(indent, "start")), 0) + indentStep/2) / indentStep
 }
 
-// ofWords returns a property, or nil, for each run of a paragraph that has words.
-func (s wordStyles) ofWords(paragraph *html.Node, style, name string) (found []*html.Node) {
-	for _, run := range findAll(paragraph, "r") {
-		if text := strings.TrimSpace(textOf(child(run, "t"))); text != "" && text != ":" {
-			properties := child(run, "rPr")
-			found = append(found, cmp.Or(child(properties, name), s.inherited(value(properties, "rStyle"), "rPr", name),
-				s.inherited(style, "rPr", name)))
-		}
-	}
-	return found
-}
-
-// halfPoints returns the smallest font size among a paragraph's words.
-func (s wordStyles) halfPoints(paragraph *html.Node, style string) (smallest int) {
-	const wordDefault = 20
-	for _, set := range s.ofWords(paragraph, cmp.Or(style, s.defaultStyle), "sz") {
-		size := number(cmp.Or(attribute(set, "val"), s.defaultSize), wordDefault)
-		smallest = min(cmp.Or(smallest, size), size)
-	}
-	return smallest
-}
-
-// inkOf returns the colour that all the words of a paragraph have, or "" if they differ or are black.
-func (s wordStyles) inkOf(paragraph *html.Node, style string) (common string) {
-	const blackMax = 48
-	for _, set := range s.ofWords(paragraph, style, "color") {
-		own := attribute(set, "val")
-		if c := hexColour(own); max(c.R, c.G, c.B) <= blackMax || common != "" && own != common {
-			return ""
-		}
-		common = own
-	}
-	return common
-}
-
-func (s wordStyles) isDecorated(paragraph *html.Node, style string) bool {
-	fill := attribute(cmp.Or(child(child(paragraph, "pPr"), "shd"), s.inherited(style, "pPr", "shd")), "fill")
-	isOff := func(set *html.Node) bool { return !isOn(set) || attribute(set, "val") == "none" }
-	return !among(strings.ToLower(cmp.Or(fill, "auto")), "auto ffffff") || child(paragraph, "hyperlink") == nil &&
-		slices.ContainsFunc([]string{"u", "highlight", "caps", "smallCaps"}, func(name string) bool {
-			return !slices.ContainsFunc(s.ofWords(paragraph, style, name), isOff)
-		})
-}
-
 func atLevel(parent *html.Node, name string, level int) *html.Node {
 	for node := range children(parent, name) {
 		if number(attribute(node, "ilvl"), 0) == level {
@@ -181,7 +127,6 @@ func (s wordStyles) nextLabel(properties *html.Node, style string) (label string
 		return cmp.Or(child(atLevel(list, "lvlOverride", level), "lvl"), atLevel(definition, "lvl", level))
 	}
 	counter, own := s.count(list, definition, level, rules), rules(level)
-	s.alignHeadings(style, definition, level, counter[level])
 	isBullet, key := own == nil || value(own, "numFmt") == "bullet", setting("numId")+" "+strconv.Itoa(level)
 	nesting = level*levelStep + cmp.Or(indentOfParagraph(child(properties, "ind")), indentOfParagraph(child(child(own, "pPr"), "ind")))
 	// Items stay on one level if they count on, or if their indentation differs only slightly.
@@ -203,16 +148,6 @@ func (s wordStyles) nextLabel(properties *html.Node, style string) (label string
 		label = strings.ReplaceAll(label, "%"+strconv.Itoa(at+1), numeral(counter[at], format))
 	}
 	return strings.TrimSpace(label), nesting, strings.TrimSpace(label) != ""
-}
-
-// alignHeadings gives the list of a heading's style the number that the heading has in another list, so that its subheadings follow it.
-func (s wordStyles) alignHeadings(style string, definition *html.Node, level, current int) {
-	ofStyle := s.definitions[value(s.lists[attribute(s.inherited(style, "pPr", "numPr", "numId"), "val")], "abstractNumId")]
-	if ofStyle == nil || ofStyle == definition || level > 0 || s.headingLevel(nil, style) != 1 ||
-		value(atLevel(definition, "lvl", 0), "numFmt") == "bullet" {
-		return
-	}
-	s.counters[ofStyle] = map[int]int{0: current}
 }
 
 // count advances a level of a list, restarts the deeper ones, and returns the current number of each.
