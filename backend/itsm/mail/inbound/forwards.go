@@ -41,6 +41,9 @@ func (r *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (des
 	note = &ticketservice.Message{
 		ID: forwardNoteID(r.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header,
 	}
+	if forward.From.Email == "" && forward.Header != "" { // The agent stays the requester, so only the header says whose words these are.
+		description.Text, note.Quoted = forward.Header+"\n\n"+forward.Original, ""
+	}
 	note.Text = cmp.Or(
 		note.Text,
 		r.desk.LocaleFor(r.Mailbox).Text(i18n.T("integration.forwardedWithoutComment", "Forwarded without a comment.")),

@@ -185,3 +185,12 @@ func TestOnlyAnAgentsAnswerByMailStartsWork(t *testing.T) {
 	o.Receive(t, mailtest.Verified(benAtDesk, "To: eva@k.example\r\n"+inReplyTo(question), "Please restart it"))
 	o.WaitForStatus(t, id, "in_progress")
 }
+
+func TestAForwardWithoutAnAddressNamesItsAuthorInTheDescription(t *testing.T) {
+	o := mailtest.NewMailSite(t)
+	addBen(t, o)
+	const text = "SECRET\r\n\r\nFrom: Ines Falk\r\nSent: Friday, January 8, 2027 8:55 AM\r\nTo: Ben\r\nSubject: Printer\r\n\r\nIt jams"
+	description := o.Receive(t, multipartMessage(benAtDesk, "FW: Printer", text))[0].Text("description")
+	apptest.AssertContains(t, description, "From: Ines Falk", "It jams")
+	apptest.AssertOmits(t, description, "SECRET")
+}
