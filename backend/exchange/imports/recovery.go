@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -17,6 +18,9 @@ func (im *Imports) recoverInterrupted(ctx context.Context) error {
 			continue
 		}
 		found := recovery{im, r, im.journal.all()}
+		if err := found.countIfUncounted(); err != nil {
+			return err
+		}
 		if err := found.claimPendingBatch(ctx); err != nil {
 			return err
 		}
@@ -36,6 +40,24 @@ type recovery struct {
 	*Imports
 	run  run
 	runs []run // the whole journal
+}
+
+// countIfUncounted counts the records of a run that an earlier release has noted without counts.
+func (r *recovery) countIfUncounted() error {
+	if r.run.Created+r.run.Changed > 0 {
+		return nil
+	}
+	counted := map[record.ID]bool{}
+	for _, edits := range r.run.Edits {
+		for n := range edits.Count {
+			edit, err := r.config.Store.Edit(edits.at(n))
+			if err != nil {
+				return err
+			}
+			r.run.count(cmp.Or(edit, &record.Edit{}).Mutations, counted)
+		}
+	}
+	return nil
 }
 
 // claimPendingBatch looks in the histories of the records that the import was about to write.
