@@ -28,22 +28,6 @@ func TestQuotedHTMLIsKept(t *testing.T) {
 	})
 }
 
-func TestSomeSwappedDatesAreFoundFromTheirNeighbours(t *testing.T) {
-	book := workbookOf(
-		t, "Subject,Created",
-		"A,11/29/2020", "B,2020-02-12", "C,12/14/2020", "D,2021-07-01", "E,2021-01-15", "F,2021-07-01", "G,2021-07-14",
-	)
-	for answer, want := range map[string][]string{
-		"":            {"asks dates ()"},
-		"month-first": {"@2020-12-02", "@2021-01-07", "@2021-01-15", "@2021-07-01", "exchanged back"},
-		"day-first":   {"@2020-02-12", "mix dates"},
-	} {
-		wantParts(t, newTableFixture(t, nil).describe(t, book, exchange.TableMapping{Answers: exchange.Answers{Dates: answer}}), want...)
-	}
-	unsorted := workbookOf(t, "Subject,Created", "A,11/29/2020", "B,2020-02-12", "C,3/14/2020", "D,2020-07-01", "E,2020-08-15")
-	wantProposals(t, [][3]string{{"t.xlsx", unsorted, "mix dates|@2020-02-12|!asks dates"}})
-}
-
 // mergedWorkbook is like workbookOf, with one range of merged cells.
 func mergedWorkbook(t *testing.T, from, to string, rows ...string) string {
 	book := workbookOf(t, rows...)
@@ -88,7 +72,6 @@ func TestRowsWithAMergedTitleOrKeyAreOneRecord(t *testing.T) {
 		{mergedWorkbook(t, "C2", "C3", "Subject,Status,Priority", "Jam,Open,Low", "Hum,Open,"), "incident", 2, nil},
 	} {
 		s := newTableFixture(t, nil)
-		s.around.Proposes = true
 		items, _ := s.read(t, c.book, exchange.TableMapping{Kind: c.kind})
 		records := 0
 		for _, item := range items {

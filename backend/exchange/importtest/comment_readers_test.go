@@ -7,14 +7,12 @@ import (
 	"holdfast/backend/exchange"
 )
 
-// expectField imports a file as the command and as the interface do. Its comment "Oiled" must go into the same field.
+// expectField imports a file, whose comment "Oiled" must go into a field.
 func expectField(t *testing.T, s *tableFixture, file, field string) {
 	t.Helper()
 	other := map[string]string{"notes": "replies", "replies": "notes"}[field]
-	for _, s.around.Proposes = range []bool{false, true} {
-		got := s.describe(t, file, exchange.TableMapping{Kind: "incident"})
-		wantOnly(t, file+"\n"+got, fmt.Sprintf(`%s: "Oiled"|!%s: "Oiled"|!warns public_comments`, field, other))
-	}
+	got := s.describe(t, file, exchange.TableMapping{Kind: "incident"})
+	wantOnly(t, file+"\n"+got, fmt.Sprintf(`%s: "Oiled"|!%s: "Oiled"|!warns public_comments`, field, other))
 }
 
 func TestACommentIsAReplyOnlyIfItsFileSaysSo(t *testing.T) {
@@ -62,7 +60,7 @@ func TestACommentIsAReplyOnlyIfItsFileSaysSo(t *testing.T) {
 
 func TestMappingAColumnToTheRepliesPublishesNoMarkedComment(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Corrected = map[string]string{"Comment": "replies"}
+	s.around.Chosen = map[string]string{"Comment": "replies"}
 	expectField(t, s, "Title,Status,Comment\nJam,Open,Oiled", "replies")
 	expectField(t, s, "Title,Status,Comment,Internal\nJam,Open,Oiled,Yes", "notes")
 }
@@ -71,6 +69,6 @@ func TestOneInternalCommentMakesThoseOfAMergedBlockInternal(t *testing.T) {
 	s := newTableFixture(t, nil)
 	for _, marks := range [][2]string{{"No", "Yes"}, {"", "No"}, {"No", ""}} {
 		book := mergedWorkbook(t, "A2", "A3", "Subject,Status,Comment,Internal", "Jam,Open,Oiled,"+marks[0], ",,Dried,"+marks[1])
-		wantOnly(t, s.describe(t, book, exchange.TableMapping{}), `notes: "Oiled\n\nDried"|!replies:`)
+		s.want(t, book, exchange.TableMapping{}, `notes: "Oiled\n\nDried"|!replies:`)
 	}
 }

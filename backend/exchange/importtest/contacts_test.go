@@ -100,10 +100,9 @@ func TestAChosenColumnOfAddressesCompletesTheNames(t *testing.T) {
 		"Subject,Name,Zq\nJam,Bo Holt,roy@example.org":      "caller: roy@example.org",
 	} {
 		s := newTableFixture(t, nil)
-		s.around.Proposes = true
 		_, detected := s.read(t, table, exchange.TableMapping{Kind: "incident"})
-		s.around.Corrected = map[string]string{detected.Headings[2]: "caller"}
-		maps.Copy(detected.Mapping.Fields, s.around.Corrected)
+		s.around.Chosen = map[string]string{detected.Headings[2]: "caller"}
+		maps.Copy(detected.Mapping.Fields, s.around.Chosen)
 		wantParts(t, s.describe(t, table, detected.Mapping), want)
 		wantParts(t, s.describe(t, table, exchange.TableMapping{Kind: "incident"}), want)
 	}

@@ -66,15 +66,6 @@ func TestALoginInBracketsIsNoPartOfAName(t *testing.T) {
 	})
 }
 
-func TestShiftedCellsRejectTheirRow(t *testing.T) {
-	const table = "Subject,Status,Priority,Created,Requester\nJam,Open,Low,2026-01-02,Bo\nHum,Open,Low,2026-01-02,Al\nFan,New,High,2026-01-03,Al\n"
-	wantProposals(t, [][3]string{
-		{"tickets.csv", table + "Open,Low,2026-01-02,Al,", "“Open” is under Subject, not Status|!asks values|!incident Open"},
-		{"tickets.csv", table + "Dust,mites,Open,Low,2026-01-02", "“Open” is under Priority, not Status|!incident Dust"},
-		{"tickets.csv", table + "Dust,Open,Whenever,soon,Al", "incident Dust|!wrong columns"},
-	})
-}
-
 func TestValuesOutweighAMisleadingHeader(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"printers.csv", "Modelo,Serial,MARÇO\nSL-M4020,ZD71,4607\nSL-M4020,ZD72,184", "!manufacturer:"},

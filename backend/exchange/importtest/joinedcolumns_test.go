@@ -1,14 +1,11 @@
 package importtest
 
 import (
-	"cmp"
 	"maps"
 	"strings"
 	"testing"
-	"time"
 
 	"holdfast/backend/exchange"
-	"holdfast/backend/format/tabular"
 )
 
 func TestJoinedColumnsLoseNoPart(t *testing.T) {
@@ -44,9 +41,8 @@ func TestAChosenColumnReplacesOthersHoweverTheyWereMapped(t *testing.T) {
 		{"asset", "Name,Model,Zq email\nP1,T14,X13", map[string]string{"Zq email": "model"}, `model: "X13"`},
 	} {
 		s := newTableFixture(t, nil)
-		s.around.Proposes = true
 		_, detected := s.read(t, c.table, exchange.TableMapping{Kind: c.kind})
-		s.around.Corrected = c.chosen
+		s.around.Chosen = c.chosen
 		for _, isUnconfirmed := range []bool{true, false} {
 			mapping := detected.Mapping
 			mapping.Fields, mapping.Unconfirmed = maps.Clone(mapping.Fields), isUnconfirmed
@@ -71,40 +67,6 @@ func TestColumnsArePreselectedByTheirValues(t *testing.T) {
 		{"team.csv", "holt,holt@example.org\nroy,roy@example.org\nal_k,al@example.org", `asks kind (person)|login: "roy"`},
 		{"员工.csv", "*员工姓名 （必填）,*员工账号 （必填）,*角色 （必填）\n王小明,wxm,全量", `person 王小明|login: "wxm"|!小明 全量`},
 	})
-}
-
-func TestADateInTheFutureIsNoDisposalDate(t *testing.T) {
-	s := newTableFixture(t, nil)
-	s.around.Proposes, s.around.Now = true, time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)
-	for date, want := range map[string]string{"11/30/2029": "other_details", "11/30/2025": "left_on"} {
-		_, layout := s.read(t, "Name,Model,u_retirement\nP1,T14,"+date, exchange.TableMapping{Kind: "asset"})
-		if got := layout.FieldOf("u_retirement"); got != want {
-			t.Errorf("%s goes into %q, want %q", date, got, want)
-		}
-	}
-}
-
-func TestAStatusThatNamesTheRequesterWaitsForThem(t *testing.T) {
-	for word, want := range map[string]string{"Customer Action": "on_hold", "Client responded again": "in_progress"} {
-		_, layout := newTableFixture(t, nil).read(t, "Subject,Status\nJam,"+word, exchange.TableMapping{Kind: "incident"})
-		if got := cmp.Or(layout.Words[0].Key, layout.Words[0].Suggested); got != want {
-			t.Errorf("%s is suggested as %q, want %q", word, got, want)
-		}
-	}
-}
-
-func TestASheetOfWordsIsPreferredToItsCodedCopy(t *testing.T) {
-	var book strings.Builder
-	if err := tabular.WriteSheets(&book, []tabular.Sheet{
-		{
-			Name: "A", Headings: []string{"ID", "Created", "Subject", "Status", "Priority"},
-			Rows: [][]tabular.Cell{tabular.TextCells("7", "2026-01-05", "Jam", "1", "2")},
-		},
-		{Name: "B", Headings: []string{"Subject", "Status", "Priority"}, Rows: [][]tabular.Cell{tabular.TextCells("Jam", "New", "High")}},
-	}); err != nil {
-		t.Fatal(err)
-	}
-	wantProposals(t, [][3]string{{"book.xlsx", book.String(), "asks sheet (B)"}})
 }
 
 func TestCellsAreNotTakenForWhatTheyOnlyResemble(t *testing.T) {

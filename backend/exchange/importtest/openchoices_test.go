@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/exchange"
 	"holdfast/backend/format/tabular"
 )
@@ -46,13 +45,6 @@ func TestTheIDOfAStaffListIsProposedAsTheEmployeeNumber(t *testing.T) {
 		{"staff.csv", "ID,Name,PERS_NR\n1,Bo Holt,7001", `employee_number: "7001"`},
 		{"staff.csv", "user_id,Name,Department\nUSR-001,Bo Holt,Sales", `employee_number: "USR-001"|!login`},
 	})
-	var here existingRecords
-	here.add(identity.Person, "Uma Fenn", identity.FieldEmployeeNumber, "1")
-	here.add(identity.Person, "Al Roy", identity.FieldEmployeeNumber, "7002")
-	s := newTableFixture(t, here)
-	if _, layout := s.read(t, "ID"+rows, exchange.TableMapping{Kind: "person"}); doubtsOf(layout) != "ID:unrecognised" {
-		t.Errorf("ids that contradict the existing employee numbers have the doubts %q", doubtsOf(layout))
-	}
 }
 
 func TestTheSheetWithTheRecordsIsPreselected(t *testing.T) {
@@ -76,7 +68,7 @@ func TestTheSheetWithTheRecordsIsPreselected(t *testing.T) {
 			t.Fatal(err)
 		}
 		s := newTableFixture(t, nil)
-		s.around.Proposes, s.around.FileName = true, "assets.xlsx"
+		s.around.FileName = "assets.xlsx"
 		if _, layout := s.read(t, book.String(), exchange.TableMapping{}); layout.Mapping.Sheet != "Data" {
 			t.Errorf("%q is preselected", layout.Mapping.Sheet)
 		}

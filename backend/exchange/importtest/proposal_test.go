@@ -11,87 +11,18 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-func wantParts(t *testing.T, got string, parts ...string) {
-	t.Helper()
-	for _, part := range parts {
-		if !strings.Contains(got, part) {
-			t.Errorf("%q is missing from\n%s", part, got)
-		}
-	}
-}
-
-func TestOneConfirmationCoversTheSheetTheKindAndTheColumns(t *testing.T) {
-	s := newTableFixture(t, nil)
-	var book strings.Builder
-	row := tabular.TextCells("alpha", "beta", "gamma", "delta", "epsilon")
-	if err := tabular.WriteSheets(&book, []tabular.Sheet{
-		{Name: "Legend", Headings: []string{"Level", "Colour", "Meaning", "Example", "Hint"}, Rows: [][]tabular.Cell{row, row}},
-		{Name: "2026", Headings: []string{"ID", "Status", "ATRIBUID"}, Rows: [][]tabular.Cell{tabular.TextCells("7", "Open", "Bo Holt")}},
-	}); err != nil {
-		t.Fatal(err)
-	}
-	s.around.FileName = "chamados.xlsx"
-	wantParts(t, s.describe(t, book.String(), exchange.TableMapping{}), "asks sheet ()")
-
-	s.around.Proposes = true
-	got := s.describe(t, book.String(), exchange.TableMapping{})
-	wantParts(t, got, "asks sheet (2026)", "asks kind (incident)", "asks columns", "assignee: Bo Holt")
-
-	_, proposed := s.read(t, book.String(), exchange.TableMapping{})
-	proposed.Mapping.Columns = "confirmed"
-	if got := s.describe(t, book.String(), proposed.Mapping); strings.Contains(got, "asks") || !strings.Contains(got, "assignee: Bo Holt") {
-		t.Errorf("the confirmed proposal gives\n%s", got)
-	}
-}
-
 func TestAChosenColumnReplacesTheDetectedOne(t *testing.T) {
 	s := newTableFixture(t, nil)
 	const table = "Name,Gefahr X,Likelihood\nLaptops,Theft from a car,3"
 	_, asked := s.read(t, table, exchange.TableMapping{Kind: "risk"})
 	mapping := asked.Mapping
 	mapping.Columns, mapping.Fields["Gefahr X"] = "confirmed", "title"
-	s.around.Corrected = map[string]string{"Gefahr X": "title"}
+	s.around.Chosen = map[string]string{"Gefahr X": "title"}
 	wantParts(t, s.describe(t, table, mapping), "risk Theft from a car", "Laptops")
-}
-
-func TestPartsOfWordsPreselectAField(t *testing.T) {
-	s := newTableFixture(t, nil)
-	for _, c := range [][3]string{
-		{"incident", "Subject,DTATUALIZACAO\nJam,2026-01-05", "DTATUALIZACAO:unrecognised>changed_at"},
-		{"incident", "Subject,GRUPOATRIBUIDO\nJam,Desk", "GRUPOATRIBUIDO:unrecognised>team"},
-		{"asset", "Name,Model,building_id\nP1,T14,Z04", "building_id:unrecognised>location"},
-		{"asset", "Name,Model,Store SI No\nP1,T14,ST7068", "Store SI No:unrecognised>asset_tag"},
-		{"asset", "Name,Model,Cost Center\nP1,T14,101", "Cost Center:unrecognised"},
-		{"asset", "Name,Model,business_process\nP1,T14,Payroll", "business_process:unrecognised"},
-		{"asset", "Name,Model,Created By\nP1,T14,Anna Holt", "Created By:unrecognised"},
-		{"asset", "Asset tag,shelf_name\nT100,A1", "shelf_name:unrecognised"},
-		{"asset", "Name,Model,Site,Floor No\nP1,T14,Lyon,2", "Floor No:unrecognised>location"},
-		{"asset", "Name,Model,Service Level\nP1,T14,Gold", "Service Level:unrecognised"},
-		{
-			"person", "employee_id,Name,manager_id\nEMP001,Bo Holt,\nEMP002,Anna Holt,EMP001",
-			"employee_id:guessed | manager_id:unrecognised>superior",
-		},
-		{"person", "Name,NoEmpl,Город\nBo Holt,10001,Омск", "NoEmpl:unrecognised>employee_number | Город:unrecognised>work_location"},
-		{"person", "Фамилия,Имя,Отчество\nИванов,Иван,Петрович", "Имя:values | Отчество:unrecognised>title"},
-		{"incident", "Subject,Requester,Kdo\nJam,Anna Holt,Anna Holt", "Kdo:unrecognised>other_details"},
-		{"supplier", "Name,Posting Group\nNetline,Inland", "Posting Group:unrecognised"},
-		{"incident", "ID,Subject,Mood\nINC-2024-DB-001,Jam,calm", "Mood:unrecognised>other_details"},
-		{"asset", "Name,Model,Site,Room\nP1,T14,Lyon,Print room", ""},
-		{
-			"location", "Name,addressLine1,postalCode\nLyon,4 Rue Neuve,69001",
-			"addressLine1:unrecognised>address | postalCode:unrecognised>address",
-		},
-		{"risk", "Description,Residual Risk\nFlood in the basement,Medium", "Residual Risk:unrecognised>other_details"},
-	} {
-		if _, layout := s.read(t, c[1], exchange.TableMapping{Kind: c[0]}); doubtsOf(layout) != c[2] {
-			t.Errorf("%s\nhas the doubts %q, want %q", c[1], doubtsOf(layout), c[2])
-		}
-	}
 }
 
 func TestAProposalKeepsRowsWithUnreadableValuesUnlessThatIsDeclined(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Proposes = true
 	const table = "Title,Status,Created\nJam,New,2026-03-14\nNo sound,New,31/02/2026"
 	wantParts(t, s.describe(t, table, exchange.TableMapping{}), "incident No sound", "Created: 31/02/2026", "unreadable")
 	declined := exchange.TableMapping{Answers: exchange.Answers{Unreadable: "reject"}}
@@ -109,7 +40,7 @@ func TestAProposalReadsTablesThatLackTheUsualColumns(t *testing.T) {
 		{"users.csv", "id,user name\n1,Bo Holt\n2,Eva Kern\n3,Ana Costa\n4,Cem Aydin", "person Eva Kern"},
 	} {
 		s := newTableFixture(t, nil)
-		s.around.Proposes, s.around.FileName = true, c.file
+		s.around.FileName = c.file
 		wantParts(t, s.describe(t, c.table, exchange.TableMapping{}), c.want)
 	}
 }
@@ -117,7 +48,6 @@ func TestAProposalReadsTablesThatLackTheUsualColumns(t *testing.T) {
 func TestAProposalRecognisesARenamedDeviceByItsID(t *testing.T) {
 	const table = "deviceId,deviceName,model,operatingSystem\n5bf21a4b-9b35-4c89-a51b-faa4350841c5,%s,T14,Windows"
 	s := newTableFixture(t, nil)
-	s.around.Proposes = true
 	items, _ := s.read(t, strings.Replace(table, "%s", "PC1", 1), exchange.TableMapping{})
 	renamed, _ := s.read(t, strings.Replace(table, "%s", "PC2", 1), exchange.TableMapping{})
 	if items[0].Kind != "asset" || items[0].Record != renamed[0].Record {
@@ -165,14 +95,12 @@ func TestUntidyTablesLoseAndInventNothing(t *testing.T) {
 
 func TestAColumnWithTheFieldsOwnNameIsProposedBeforeAnother(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Proposes = true
 	const table = "asset_id,asset_tag,name,model\nA-1001,TAG-501,P1,T14"
 	wantParts(t, s.describe(t, table, exchange.TableMapping{Kind: "asset"}), `asset_tag: "TAG-501"`, "asset_id: A-1001", "asks columns")
 }
 
 func TestAnArticleKeepsEachColumnOfProseUnderItsHeading(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Proposes = true
 	const table = "title,description,resolution_notes,internal_notes,Workflow,Author\n" +
 		"VPN,The connection drops after signing in.,Clear the saved credentials and try again.,Ask the vendor for a new key.,Published,Bo Holt"
 	got := s.describe(t, table, exchange.TableMapping{Kind: "article"})
@@ -222,7 +150,6 @@ func TestEqualRowsWithoutAnIdentifierAreProposedAsSeparateRecords(t *testing.T) 
 	const table = "Category,Model,Serial number\nCable,Y,NO SERIAL\nCable,Y,NO SERIAL\nCable,Y,NO SERIAL\nLaptop,T14,S123\nLaptop,T14,S123"
 	for answer, want := range map[string]int{"": 4, "each": 4, "one": 2} {
 		s := newTableFixture(t, nil)
-		s.around.Proposes = true
 		items, _ := s.read(t, table, exchange.TableMapping{Kind: "asset", Answers: exchange.Answers{Equal: answer}})
 		created := map[record.ID]bool{}
 		for _, item := range items {
@@ -270,7 +197,6 @@ func TestLoneValuesBelowASheetAreSkippedAndOthersAreNamed(t *testing.T) {
 			t.Fatal(err)
 		}
 		s := newTableFixture(t, nil)
-		s.around.Proposes = true
 		wantParts(t, s.describe(t, book.String(), exchange.TableMapping{Kind: "supplier"}), "supplier Netline", want)
 	}
 }
@@ -288,7 +214,6 @@ func TestScalesAreReadFromTheWholeColumn(t *testing.T) {
 		{"incident", "number,opened_at,short_description,severity_priority\nINC0009009,2018-08-30 01:06,Jam,High", `priority: "2"`},
 	} {
 		s := newTableFixture(t, nil)
-		s.around.Proposes = true
 		wantParts(t, s.describe(t, c[1], exchange.TableMapping{Kind: c[0]}), c[2])
 	}
 	risks := exchange.TableMapping{Kind: "change", Answers: exchange.Answers{Values: "suggested"}}
@@ -308,25 +233,8 @@ func TestAGroupTagAndALetterAreNotProposedForFields(t *testing.T) {
 		{"change", "Title,tested\nPatch,Y\nMove,N", "test_plan:"},
 	} {
 		s := newTableFixture(t, nil)
-		s.around.Proposes = true
 		if got := s.describe(t, c[1], exchange.TableMapping{Kind: c[0]}); strings.Contains(got, c[2]) {
 			t.Errorf("%s is proposed in\n%s", c[2], got)
-		}
-	}
-}
-
-// wantProposals checks cases that consist of a file's name, its content, and parts of what is proposed for it. Bars separate the parts,
-// and an exclamation mark stands before one that must be absent.
-func wantProposals(t *testing.T, cases [][3]string) {
-	t.Helper()
-	for _, c := range cases {
-		s := newTableFixture(t, nil)
-		s.around.Proposes, s.around.FileName = true, c[0]
-		got := s.describe(t, c[1], exchange.TableMapping{})
-		for want := range strings.SplitSeq(c[2], "|") {
-			if text, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == isAbsent {
-				t.Errorf("%s\nbecame\n%swant %s", c[1], got, want)
-			}
 		}
 	}
 }

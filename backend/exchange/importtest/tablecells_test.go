@@ -29,13 +29,7 @@ func (f *tableFixture) checkCells(t *testing.T, cases ...cellCase) {
 				}
 			}
 		}
-		got := f.describe(t, c.table, mapping)
-		for want := range strings.SplitSeq(c.want, "|") {
-			if text, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == isAbsent {
-				t.Errorf("%s\nbecame\n%swant %s", c.table, got, want)
-				break
-			}
-		}
+		f.want(t, c.table, mapping, c.want)
 	}
 }
 

@@ -10,15 +10,6 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// mappingOf returns a mapping for a kind from pairs of heading and field.
-func mappingOf(kind string, pairs ...string) exchange.TableMapping {
-	mapping := exchange.TableMapping{Kind: kind, Fields: map[string]string{}}
-	for i := 0; i < len(pairs); i += 2 {
-		mapping.Fields[pairs[i]] = pairs[i+1]
-	}
-	return mapping
-}
-
 func TestWhatTheUserMapsIsStoredOrReported(t *testing.T) {
 	s := newTableFixture(t, nil)
 	for _, c := range []struct {
@@ -85,20 +76,19 @@ func TestAssetsThatNothingTellsApartAreReported(t *testing.T) {
 		"Name,Serial\nLaptop,X71\nLaptop,X72":              "!duplicate_name",
 		"Name,Location\nProjector,Lyon\nProjector,Hamburg": "!duplicate_name",
 	} {
-		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{Kind: "asset"}), want)
+		newTableFixture(t, nil).want(t, table, exchange.TableMapping{Kind: "asset"}, want)
 	}
 }
 
 func TestHardwareDoesNotBecomeAVirtualMachine(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Proposes = true
 	for table, want := range map[string]string{
 		"Name,Class\nh1,Hypervisor":                       `class: "server"`,
 		"Name,Class\nk1,KVM\ns1,Switch":                   `class: "other"|asks values|!virtual_machine`,
 		"Name,Class\nk1,KVM\nv1,VMware":                   `class: "virtual_machine"|asks values|!class: "other"`,
 		"Name,Rack,Role\np1,R1,Fibre plant\np2,R1,Busbar": `class: "other"|Role: Busbar`,
 	} {
-		wantOnly(t, s.describe(t, table, exchange.TableMapping{Kind: "asset"}), want)
+		s.want(t, table, exchange.TableMapping{Kind: "asset"}, want)
 	}
 }
 
@@ -115,17 +105,16 @@ func TestTheFurtherColumnsAndTeamsOfGLPIAreKeptOrCounted(t *testing.T) {
 	if strings.Count(got, "warns unused_text Entity") != 2 {
 		t.Errorf("both rows lose their entity, but it says\n%s", got)
 	}
-	wantOnly(t, s.describe(t, assets, exchange.TableMapping{}), "warns unused_column Durée de garantie|!asks columns")
-	s.around.Proposes = true
-	wantOnly(t, s.describe(t, tickets, exchange.TableMapping{}), "asks columns|Entity: Lyon|!unused_text|!Progress:")
-	wantOnly(t, s.describe(t, assets, exchange.TableMapping{}), "asks columns|purchased_at|60 mois|!unused_column")
+	s.want(t, assets, exchange.TableMapping{}, "warns unused_column Durée de garantie|!asks columns")
+	s.want(t, tickets, exchange.TableMapping{}, "asks columns|Entity: Lyon|!unused_text|!Progress:")
+	s.want(t, assets, exchange.TableMapping{}, "asks columns|purchased_at|60 mois|!unused_column")
 }
 
 func TestChangeRequestsWithTicketNumbersAreProposedAsChanges(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Proposes, s.around.FileName = true, "change_requests.csv"
+	s.around.FileName = "change_requests.csv"
 	const table = "ticket_id,identity_id,change_type,approved_by,approval_date\nCR1,E01,NewGroup,bo,2026-01-05\nCR2,E02,NewKey,bo,2026-01-06"
-	wantOnly(t, s.describe(t, table, exchange.TableMapping{}), "asks kind (change)")
+	s.want(t, table, exchange.TableMapping{}, "asks kind (change)")
 }
 
 func TestWhatATableLosesOrBlursIsSaidBeforehand(t *testing.T) {
@@ -148,7 +137,7 @@ func TestWhatATableLosesOrBlursIsSaidBeforehand(t *testing.T) {
 		"Subject,Status\nJam,Closed Skipped\nHum,Solved":                           `"cancelled"|Status: Closed Skipped|!Status: Solved`,
 		"Name,Department\nBo Holt,Sales\nBo Holt,Legal":                            "repeat the name of an earlier one (1,",
 	} {
-		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)
+		newTableFixture(t, nil).want(t, table, exchange.TableMapping{}, want)
 	}
 }
 
@@ -167,9 +156,8 @@ func TestListsAndSheetsWithTheSameColumnsAreProposedTogether(t *testing.T) {
 	for _, file := range []string{book.String(), lists} {
 		s := newTableFixture(t, nil)
 		east := exchange.TableMapping{Answers: exchange.Answers{Sheet: "east"}}
-		wantOnly(t, s.describe(t, file, east), "incident Jam|!incident Hum|again: legend|, west")
-		s.around.Proposes = true
-		wantOnly(t, s.describe(t, file, exchange.TableMapping{}), "asks sheet (east / west)|incident Jam|incident Hum|: west|again: legend")
+		s.want(t, file, east, "incident Jam|!incident Hum|again: legend|, west")
+		s.want(t, file, exchange.TableMapping{}, "asks sheet (east / west)|incident Jam|incident Hum|: west|again: legend")
 	}
 }
 
@@ -182,8 +170,8 @@ func TestASheetSaysMoreAboutItsKindThanTheFileName(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := newTableFixture(t, nil)
-	s.around.Proposes, s.around.FileName = true, "Asset_Inventory.xlsx"
-	wantOnly(t, s.describe(t, book.String(), exchange.TableMapping{}), "licence Office|!asset")
+	s.around.FileName = "Asset_Inventory.xlsx"
+	s.want(t, book.String(), exchange.TableMapping{}, "licence Office|!asset")
 }
 
 func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
@@ -207,7 +195,7 @@ func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
 		"Subject,Status,Work notes\nJam,Open,[code]<b>Oiled</b>[/code]":          `notes: "**Oiled**"`,
 		"Name,Serial,Type\nA,X71,HW\nB,X72,SW":                                   `"software"|!"network_device"`,
 	} {
-		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)
+		newTableFixture(t, nil).want(t, table, exchange.TableMapping{}, want)
 	}
 }
 
@@ -226,11 +214,11 @@ func TestCellsKeepTheirWholeMeaning(t *testing.T) {
 		contract + "40 EUR monthly":                                                           `"month|!partial`,
 		contract + "5/user/month":                                                             `"month|partial`,
 	} {
-		wantOnly(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{}), want)
+		newTableFixture(t, nil).want(t, table, exchange.TableMapping{}, want)
 	}
 	for _, table := range []string{"Subject,Who,Email\nJam,Bo Holt,bo@example.org", "Subject,Email,Who\nJam,bo@example.org,Bo Holt"} {
 		mapping := mappingOf("incident", "Subject", "title", "Who", "caller", "Email", "caller")
-		wantOnly(t, newTableFixture(t, nil).describe(t, table, mapping), `person Bo Holt|"bo@example.org"|!warns`)
+		newTableFixture(t, nil).want(t, table, mapping, `person Bo Holt|"bo@example.org"|!warns`)
 	}
 }
 

@@ -11,24 +11,13 @@ import (
 	"holdfast/backend/exchange"
 )
 
-// wantOnly checks for texts that bars separate. An exclamation mark stands before one that must be absent.
-func wantOnly(t *testing.T, got, parts string) {
-	t.Helper()
-	for part := range strings.SplitSeq(parts, "|") {
-		if text, isAbsent := strings.CutPrefix(part, "!"); strings.Contains(got, text) == isAbsent {
-			t.Errorf("%q does not hold for\n%s", part, got)
-		}
-	}
-}
-
 func TestTheListsOfAJSONFileAreOfferedLikeSheets(t *testing.T) {
 	s := newTableFixture(t, nil)
 	const file = `{"edges":[{"a":1,"b":2}],"cis":[{"name":"PC1","serial":"X71"},{"name":"PC2","serial":"X72"}]}`
-	wantOnly(t, s.describe(t, file, exchange.TableMapping{}), "asks sheet ()")
+	s.want(t, file, exchange.TableMapping{}, "asks sheet ()")
 	const tickets = `{"tickets":[{"subject":"Jam","status":"open"}],"groups":[{"name":"Desk"}],"next_page":"/2"}`
-	wantOnly(t, s.describe(t, tickets, exchange.TableMapping{}), "incident Jam|groups (1)|only one page")
-	s.around.Proposes = true
-	wantOnly(t, s.describe(t, file, exchange.TableMapping{}), "asks sheet (cis)|asset PC1|asset PC2|edges (1)")
+	s.want(t, tickets, exchange.TableMapping{}, "incident Jam|groups (1)|only one page")
+	s.want(t, file, exchange.TableMapping{}, "asks sheet (cis)|asset PC1|asset PC2|edges (1)")
 }
 
 func TestOddRowsKeepTheirMeaning(t *testing.T) {
@@ -84,16 +73,15 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 			`incident Jam|description: "It jams"|notes: "It jams" by Bo Holt`,
 		},
 	} {
-		wantOnly(t, s.describe(t, c[0], exchange.TableMapping{}), c[1])
+		s.want(t, c[0], exchange.TableMapping{}, c[1])
 	}
 }
 
 func TestCommentsWithUnknownReadersAreProposedAsNotes(t *testing.T) {
 	s := newTableFixture(t, nil)
-	s.around.Proposes = true
 	got := s.describe(t, "ticket_id,jira_key,Subject,Status,Comments\n4,NET-7,Jam,Open,User error", exchange.TableMapping{})
 	wantOnly(t, got, `notes: "User error"|become internal notes|!replies:|source_number: "NET-7"`)
-	wantOnly(t, s.describe(t, "Subject,Status,Replies\nJam,Open,Fixed", exchange.TableMapping{}), `replies: "Fixed"`)
+	s.want(t, "Subject,Status,Replies\nJam,Open,Fixed", exchange.TableMapping{}, `replies: "Fixed"`)
 }
 
 func TestPreparedRowsOfATemplateAreSkipped(t *testing.T) {

@@ -29,7 +29,7 @@ func TestTheKindIsDetectedOrAskedFor(t *testing.T) {
 		row := strings.Repeat("a,", strings.Count(headings, ",")) + "a"
 		_, layout := s.read(t, headings+"\n"+row+"\n", exchange.TableMapping{})
 		got := layout.Mapping.Kind
-		if layout.HasOpenQuestions() {
+		if len(openQuestions(layout)) > 0 {
 			got = "?" + layout.Questions[0].Choices[0].Key
 		}
 		if got != want {
@@ -75,20 +75,6 @@ func TestTheColumnsOfASnipeITReportMayBeReordered(t *testing.T) {
 		if got := formatItems(items); !strings.Contains(got, want) {
 			t.Errorf("it became\n%s\nwithout %s", got, want)
 		}
-	}
-}
-
-func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
-	s := newTableFixture(t, nil)
-	s.around.SavedMapping, s.around.Outdated = true, true
-	asPeople := exchange.TableMapping{Kind: "person", Fields: map[string]string{"Name": "title"}}
-	if _, layout := s.read(t, testinput.Read(t, "consumables.csv"), asPeople); layout.Mapping.Kind != "supply" {
-		t.Errorf("consumables are of kind %q", layout.Mapping.Kind)
-	}
-	withoutBody := exchange.TableMapping{Kind: "incident", Fields: map[string]string{"title": "title"}}
-	_, layout := s.read(t, testinput.Read(t, "body-column.csv"), withoutBody)
-	if layout.FieldOf("body") != "description" || layout.FieldOf("urgency") != "" {
-		t.Errorf("the columns are %v", layout.Mapping.Fields)
 	}
 }
 

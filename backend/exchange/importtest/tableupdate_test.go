@@ -48,7 +48,7 @@ func (s *fakeSite) edit(mutations ...record.Mutation) {
 func (s *fakeSite) importTable(t *testing.T, table string) []exchange.Item {
 	t.Helper()
 	items, layout := s.read(t, table, exchange.TableMapping{})
-	if layout.HasOpenQuestions() {
+	if len(openQuestions(layout)) > 0 {
 		t.Fatalf("it asks %+v", layout.Questions)
 	}
 	for _, item := range items {

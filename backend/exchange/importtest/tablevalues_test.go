@@ -2,46 +2,12 @@ package importtest
 
 import (
 	"encoding/json"
-	"fmt"
 	"strings"
 	"testing"
 
-	"holdfast/backend/core/testinput"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/shape"
-	"holdfast/backend/format/tabular"
 )
-
-// describe returns the questions, records and warnings of a table, or of a file in testdata/values.
-func (f *tableFixture) describe(t *testing.T, table string, mapping exchange.TableMapping) string {
-	if strings.HasSuffix(table, ".csv") {
-		table = testinput.Read(t, "values/"+table)
-	}
-	items, layout := f.read(t, table, mapping)
-	text := formatItems(items)
-	for _, question := range layout.Questions {
-		text += fmt.Sprintf("asks %s (%s)\n", question.About, question.Answer)
-	}
-	for _, assumption := range layout.Assumptions {
-		text += fmt.Sprintf("assumes %s\n", assumption)
-	}
-	for _, item := range items {
-		for _, m := range item.Mutations {
-			kind, _ := f.kinds.Kind(item.Kind)
-			switch field, _ := kind.Field(m.Field); field.Type {
-			case record.TypeInteger, record.TypeMoney:
-				text += fmt.Sprintf("%s %s: %d\n", item.Title, m.Field, m.Value.AsInteger())
-			case record.TypeFlag:
-				text += fmt.Sprintf("%s %s: %t\n", item.Title, m.Field, m.Value.AsFlag())
-			}
-		}
-		for _, warning := range item.Warnings {
-			text += fmt.Sprintf("warns %s %s\n", warning.Cause, strings.TrimSpace(warning.Column+" "+warning.Detail.String()))
-		}
-	}
-	return text
-}
 
 func TestTablesAreJudgedByTheirValues(t *testing.T) {
 	s := newTableFixture(t, nil)
@@ -209,13 +175,7 @@ func TestTablesAreJudgedByTheirValues(t *testing.T) {
 		{"Name,Serial,Gateway IP,IPv4\npc-1,X71,10.0.0.254,10.0.0.7", `own_ip_address: "10.0.0.7"`},
 		{dinars, `price: 123400|asks amounts (thousands)|warns guessed_comma`},
 	} {
-		got := s.describe(t, c[0], exchange.TableMapping{Answers: exchange.Answers{Separator: ","}})
-		for want := range strings.SplitSeq(c[1]+"|!line 2:|!line 3:", "|") {
-			if text, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == isAbsent {
-				t.Errorf("%s\nbecame\n%swant %s", c[0], got, want)
-				break
-			}
-		}
+		s.want(t, c[0], exchange.TableMapping{Answers: exchange.Answers{Separator: ","}}, c[1]+"|!line 2:|!line 3:")
 	}
 }
 
@@ -237,7 +197,7 @@ func TestTheAnswerDecidesWhatACommaInDinarsMeans(t *testing.T) {
 	s := newTableFixture(t, nil)
 	for answer, want := range map[string]string{"decimals": "price: 123\n", "thousands": "price: 123400\n"} {
 		got := s.describe(t, dinars, exchange.TableMapping{Answers: exchange.Answers{Amounts: answer}})
-		if !strings.Contains(got, want) || strings.Contains(got, exchange.WarnGuessedComma) {
+		if !strings.Contains(got, want) || strings.Contains(got, "asks") {
 			t.Errorf("%s gives\n%s", answer, got)
 		}
 	}
@@ -290,12 +250,7 @@ func TestSeparatorsAndUnclearCells(t *testing.T) {
 		{"Subject¤Priority¤Status\nJam¤High¤New", `priority: "2"`},
 		{"Subject,Priority,Team,Tags\n\"Jam\nagain\",High,\nHum,Low,", `priority: "2"|incident Hum`},
 	} {
-		got := s.describe(t, c[0], exchange.TableMapping{})
-		for want := range strings.SplitSeq(c[1], "|") {
-			if text, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == isAbsent {
-				t.Errorf("%s\nbecame\n%s\nwant %s", c[0], got, want)
-			}
-		}
+		s.want(t, c[0], exchange.TableMapping{}, c[1])
 	}
 }
 
@@ -317,12 +272,7 @@ func TestAnswersCompleteAnUnclearTable(t *testing.T) {
 		{"7,Printer jams,Open,High,Bo Holt\n8,VPN fails,Closed,Low,Al Roy", "incident", "", `incident Printer jams|caller: Al Roy|"closed"`},
 		{"web1,10.0.0.1,Debian,pw1x\nweb2,10.0.0.2,Ubuntu,pw2y", "asset", "", `asset web1|own_ip_address: "10.0.0.1"|!pw1x`},
 	} {
-		got := s.describe(t, c.table, exchange.TableMapping{Kind: c.kind, Answers: exchange.Answers{Values: c.values}})
-		for want := range strings.SplitSeq(c.want, "|") {
-			if text, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == isAbsent {
-				t.Errorf("%s\nbecame\n%swant %s", c.table, got, want)
-			}
-		}
+		s.want(t, c.table, exchange.TableMapping{Kind: c.kind, Answers: exchange.Answers{Values: c.values}}, c.want)
 	}
 }
 
@@ -339,23 +289,10 @@ func TestTheAnswerDecidesTheScaleOfPriorities(t *testing.T) {
 		"1-highest": `priority: "4"`, "3-highest": "warns unreadable", "4-highest": `priority: "1"`, "5-highest": `priority: "2"`,
 	} {
 		got := s.describe(t, "Subject,Priority\nJam,4", exchange.TableMapping{Answers: exchange.Answers{Scale: scale}})
-		if !strings.Contains(got, want) || strings.Contains(got, exchange.WarnGuessedScale) {
+		if !strings.Contains(got, want) || strings.Contains(got, "asks") {
 			t.Errorf("%s gives\n%s", scale, got)
 		}
 	}
-}
-
-// workbookOf returns a workbook with one sheet of comma-separated rows.
-func workbookOf(t *testing.T, rows ...string) string {
-	sheet := tabular.Sheet{Name: "List", Headings: strings.Split(rows[0], ",")}
-	for _, row := range rows[1:] {
-		sheet.Rows = append(sheet.Rows, tabular.TextCells(strings.Split(row, ",")...))
-	}
-	var book strings.Builder
-	if err := tabular.WriteSheets(&book, []tabular.Sheet{sheet}); err != nil {
-		t.Fatal(err)
-	}
-	return book.String()
 }
 
 func TestDatesThatASpreadsheetSwappedNeedAnAnswer(t *testing.T) {

@@ -27,12 +27,7 @@ func TestExportsFindPeopleHoweverTheyWriteThem(t *testing.T) {
 		"Name,Email,Employee number\nMara Berg,berg@example.org,1625":                       "warns namesake",
 		"Name,Email,Employee number\nBo Holt,bo@example.org,1625":                           "!warns namesake",
 	} {
-		got := newTableFixture(t, here).describe(t, table, exchange.TableMapping{})
-		for want := range strings.SplitSeq(want, "|") {
-			if text, isAbsent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == isAbsent {
-				t.Errorf("%s\nbecame\n%swant %s", table, got, want)
-			}
-		}
+		newTableFixture(t, here).want(t, table, exchange.TableMapping{}, want)
 	}
 }
 
@@ -60,7 +55,6 @@ func TestValuesThatDisagreeAreAskedAbout(t *testing.T) {
 	} {
 		last := words[1]
 		f := newTableFixture(t, nil)
-		f.around.Proposes = true
 		_, table := f.read(t, fmt.Sprintf(tickets, words[0], last), exchange.TableMapping{})
 		for _, word := range table.Words {
 			if word.Word == last && word.Suggested != want || word.Word != last && word.Suggested != "" {
@@ -73,7 +67,6 @@ func TestValuesThatDisagreeAreAskedAbout(t *testing.T) {
 func TestARowForEachProgramGivesOneDevice(t *testing.T) {
 	const table = "Hostname,Software,Version\nPC1,\"Paint, Pro\",2.0\nPC2,Mail,7\nPC1,Mail,7\nPC3,Chess,1\n"
 	f := newTableFixture(t, nil)
-	f.around.Proposes = true
 	items, _ := f.read(t, table, exchange.TableMapping{Kind: "asset"})
 	var got []string
 	for _, item := range items {
