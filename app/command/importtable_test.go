@@ -13,7 +13,7 @@ func TestUnknownValuesAreOneQuestionAndOneErrorEach(t *testing.T) {
 	reason := i18n.Verbatim("Unknown.")
 	printLineErrors(printer{Writer: &out}, []imports.ImportError{{Line: 2, Reason: reason}, {Line: 5, Reason: reason}})
 	printQuestions(printer{Writer: &out}, &imports.ImportTable{
-		Questions: []imports.ImportQuestion{{About: "values", Answer: "unmapped"}},
+		Questions: []imports.ImportQuestion{{About: "values", Suggested: "suggested"}},
 		Words:     []imports.ImportValueMapping{{Field: "status", Word: "Parked", Suggested: "on_hold", Count: 2}},
 	})
 	if got := out.String(); !strings.HasPrefix(got, "Line 2: Unknown.\nThe same applies to these lines: 5\nQuestion:") ||
