@@ -67,6 +67,7 @@ func (t *Table) suggestColumns(kind *record.Kind) *suggestion {
 	for i := range t.Headings {
 		s.resolveCompetition(i)
 	}
+	s.mapKeyToEmployeeNumber()
 	s.mapAnnualCostToPrice()
 	s.mapAddressToRequester()
 	return s
@@ -216,6 +217,16 @@ func (s *suggestion) resolveCompetition(column int) {
 			s.set(heading, "")
 			return
 		}
+	}
+}
+
+// mapKeyToEmployeeNumber suggests the key of a list of people as their employee numbers, if nothing else tells namesakes apart.
+func (s *suggestion) mapKeyToEmployeeNumber() {
+	at := slices.Index(s.table.Headings, s.Key)
+	if s.Kind == identity.Person && s.Key != "" && s.Fields[s.Key] == "" && !s.isTrusted && !s.mapsAnyOf(personKeys...) &&
+		s.table.sample.columns[at].Most(isKey) && !s.table.sample.columns[at].Most(shape.IsGUID) {
+		s.set(s.Key, identity.FieldEmployeeNumber)
+		s.doubt(s.Key, DoubtAmbiguous)
 	}
 }
 

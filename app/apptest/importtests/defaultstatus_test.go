@@ -29,7 +29,7 @@ func TestTheStatusIsAskedForUnlessAColumnHasIt(t *testing.T) {
 	p := apptest.New(t)
 	for table, want := range map[string]string{
 		"Asset tag,Serial number\nA1,X1\n":               "in_stock",
-		"Asset tag,Serial number,Ambiente\nA1,X1,PROD\n": "in_use",
+		"Device name,Primary user UPN\nA1,a@b.example\n": "in_use",
 		"Asset tag,Serial number,Status\nA1,X1,Retired":  "",
 	} {
 		questions := p.ReplanImport(t, p.PlanImport(t, table).ID, imports.ImportCorrections{}).Table.Questions

@@ -2,16 +2,19 @@ package importtests_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/exchange/imports"
 )
 
 func TestTheFirstRowsAreOfferedAsTheHeaderWithoutTheirSecrets(t *testing.T) {
 	planned := apptest.New(t).PlanImport(t, "Printers,,,\nName,Password,Zq,Zr\nAlpha,sesame,Lyon,East\nBeta,letmein,Oslo,West\n")
-	question := planned.Table.Questions[0]
+	questions := planned.Table.Questions
+	question := questions[slices.IndexFunc(questions, func(q imports.ImportQuestion) bool { return q.About == "headings" })]
 	got := question.About + "=" + question.Answer
-	for _, choice := range question.Choices[1:] {
+	for _, choice := range question.Choices[:len(question.Choices)-1] {
 		got += fmt.Sprintf("|%s %s", choice.Key, choice.Sample.String())
 	}
 	const want = "headings=present|1 Line 1: Printers|present Line 2: Name, Password, Zq, Zr|" +

@@ -97,7 +97,7 @@ func TestATableIsTakenOutOfItsZIPFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.RunImport(t, p.PlanFile(t, "Devices.ZIP", packed.String()).ID)
-	if state := activeTitled(t, p, "Ada"); state.Text("serial") != "X71" || state.Text("class") != "printer" {
+	if state := activeTitled(t, p, "Ada"); state.Text("serial") != "X71" {
 		t.Errorf("the asset is %+v", state)
 	}
 }

@@ -33,7 +33,7 @@ func officeWithRestrictedContracts(t *testing.T) (leader, member, outsider *appt
 func importOffline(t *testing.T, p *apptest.App, file string) string {
 	t.Helper()
 	p.GoOffline(t)
-	id := p.PlanImport(t, file).ID
+	id := p.ConfirmImport(t, p.PlanImport(t, file)).ID
 	runOffline(t, p, id)
 	return id
 }

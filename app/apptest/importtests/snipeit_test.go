@@ -120,7 +120,8 @@ func TestANewerSnipeITFileUpdatesImportedValuesAndKeepsEdits(t *testing.T) {
 	expectRows(t, p, "licence", "seats,price,publisher", "8|80.00|Ours")
 
 	const seats = "User,Email,Asset,Location\ntom,,,\nNo Body,,,\n"
-	if questions := p.PlanImport(t, seats).Table.Questions; len(questions) != 1 || questions[0].Answer != "" {
+	questions := slices.DeleteFunc(p.PlanImport(t, seats).Table.Questions, func(q imports.ImportQuestion) bool { return q.Answer != "" })
+	if len(questions) != 1 || questions[0].About != "item" {
 		t.Errorf("a list of seats asks %+v", questions)
 	}
 	plan := p.ImportTable(t, "", seats, imports.ImportCorrections{Answers: map[string]string{"item": "CAD"}}).Plan
