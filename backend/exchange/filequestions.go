@@ -49,7 +49,7 @@ func (t *Table) openFirst(from io.ReadSeeker) error {
 		return err
 	}
 	if t.fileOptions = rows.Options; rows.Encoding != "" && !t.hasAsked("encoding") {
-		t.addQuestion("encoding", rows.Encoding, plainChoices("utf-8")...)
+		t.addQuestion("encoding", rows.Encoding, plainChoices(tabular.Encodings...)...)
 	}
 	if t.askAboutHeadings(rows); t.Mapping.HeaderLine() != 0 {
 		t.Headings = nil

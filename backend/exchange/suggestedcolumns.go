@@ -187,7 +187,7 @@ func (s *suggestion) fieldsInHeading(phrase string, before, after []string) []st
 func (s *suggestion) isFree(column int, name string) bool {
 	for i, heading := range s.table.Headings {
 		if s.Fields[heading] == name && len(s.table.sample.columns[i]) > 0 &&
-			(!takesOneValue(s.kind, name) || s.table.compete(s.kind, name, i, column)) {
+			(!takesOneValue(s.kind, name) && s.table.partOf(i) == s.table.partOf(column) || s.table.compete(s.kind, name, i, column)) {
 			return false
 		}
 	}

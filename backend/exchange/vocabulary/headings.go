@@ -168,6 +168,7 @@ var ambiguousHeadings = map[string]map[string]bool{
 	"asset":    compactSet(`vendor, date`),
 	"person":   compactSet(`user id, role, rolle, group`),
 	"contract": compactSet(`date, client, customer, company`),
+	"licence":  compactSet(`email`),
 }
 
 // IsAmbiguous reports whether a heading names a field of the kind that its author may well not have meant.

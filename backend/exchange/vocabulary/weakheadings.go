@@ -75,7 +75,7 @@ var weakSynonyms = [][3]string{
 	{"licence", "valid_from", `start, effective`},
 	{"licence", "valid_until", `end, expiry, expiration, expires, renewal date`},
 	{"licence", "seats", `quantity, qty, total seats, licenses, licences, anzahl`},
-	{"licence", "users", `assigned to, user`},
+	{"licence", "users", `assigned to, user, email`},
 	{"supplier", "title", `legal name, business name`},
 	{"supplier", "contacts", `contact, contact person, primary contact, ansprechpartner`},
 	{"supplier", "email", `contact email`},
