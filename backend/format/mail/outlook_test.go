@@ -19,7 +19,8 @@ func TestOutlooksSymbolsAndListsKeepTheirMeaning(t *testing.T) {
 	for _, c := range [][2]string{
 		{
 			outlookItem("l0 level1", "Symbol", "&middot;", "Room 4") + outlookItem("l0 level2", "Wingdings", "&sect;", "7 screens") +
-				`<p>Files <span style="font-family:Wingdings">&agrave;</span> Office. Thanks <span style="font-family:Wingdings">J</span></p>`,
+				`<p>Files <span style="font-family:Wingdings">&agrave;</span> Office. ` +
+				`Thanks <span style="font-family:Wingdings">J</span></p>`,
 			"<ul><li>Room 4<ul><li>7 screens</li></ul></li></ul>Files → Office. Thanks ☺",
 		},
 		{
