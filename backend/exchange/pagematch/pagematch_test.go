@@ -47,3 +47,11 @@ func TestAFileThatIsConvertedDifferentlyStaysTheSameDocument(t *testing.T) {
 		}
 	}
 }
+
+func TestAStoredTitleIsFoundInAnOrdinaryLine(t *testing.T) {
+	for line, want := range map[string]bool{"**VPN guide**": true, "Title: VPN guide": true, "## VPN guide": false, "A VPN guide": false} {
+		if ShowsTitleOf(New("article", "a.docx", "a", line+"\n\n"+vpnText), New("article", "a.docx", "VPN guide", vpnText)) != want {
+			t.Errorf("%q: want %t", line, want)
+		}
+	}
+}

@@ -29,11 +29,14 @@ func isReconverted(imported, stored Page) bool {
 }
 
 // ShowsTitleOf reports whether an imported page resembles a stored one, and has its title as an ordinary line near the start.
-// Earlier releases took a large or bold line there for the title.
+// Earlier releases took a large or bold line there for the title, or one such as "Title: Backup plan".
 func ShowsTitleOf(imported, stored Page) bool {
 	const linesMax = 40
 	title, lines := wordsIn(stored.Title), strings.SplitN(imported.Text, "\n", linesMax+1)
-	isTitle := func(line string) bool { return !strings.HasPrefix(line, "#") && slices.Equal(wordsIn(line), title) }
+	isTitle := func(line string) bool {
+		_, value, _ := strings.Cut(line, ":")
+		return !strings.HasPrefix(line, "#") && (slices.Equal(wordsIn(line), title) || slices.Equal(wordsIn(value), title))
+	}
 	return len(title) > 0 && slices.ContainsFunc(lines[:min(len(lines), linesMax)], isTitle) &&
 		hasSimilarWords(wordsIn(imported.Text), append(title, wordsIn(stored.Text)...))
 }
