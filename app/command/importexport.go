@@ -25,6 +25,9 @@ import (
 type importFlags struct {
 	as, kind, mapping string
 	saveMapping       string
+	siteName          string // under which the mapping is saved for the site
+	removesFromSite   bool
+	ignoresSaved      bool
 	answers           map[string]string
 	columns, words    map[string]string
 	dryRun            bool
@@ -56,6 +59,16 @@ func (e *environment) importCommand() *cobra.Command {
 	))
 	e.stringFlag(c, &flags.saveMapping, "save-mapping", i18n.T(
 		"command.importSaveMappingFlag", "write the complete mapping, including its suggestions, to this file for use with --mapping",
+	))
+	e.stringFlag(c, &flags.siteName, "save-for-site", i18n.T(
+		"command.importSaveForSiteFlag", "save the mapping under this name for all tables with these headers, even in a dry run",
+	))
+	e.boolFlag(c, &flags.removesFromSite, "remove-from-site", i18n.T(
+		"command.importRemoveFromSiteFlag", "remove the site's mapping for these headers, even in a dry run; implies --ignore-saved",
+	))
+	c.MarkFlagsMutuallyExclusive("save-for-site", "remove-from-site")
+	e.boolFlag(c, &flags.ignoresSaved, "ignore-saved", i18n.T(
+		"command.importIgnoreSavedFlag", "decline the mappings that the site and this device have saved for these headers",
 	))
 	c.Flags().StringToStringVar(
 		&flags.answers, "answer", nil,
@@ -96,9 +109,11 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	if err != nil {
 		return err
 	}
-	if err := conn.call(ctx, http.MethodPost, "/imports/"+x.ID+"/dry-run", map[string]any{
-		"mapping": mapping, "answers": flags.answers, "columns": flags.columns, "words": words,
-	}, nil); err != nil {
+	corrections := map[string]any{"mapping": mapping, "answers": flags.answers, "columns": flags.columns, "words": words}
+	if flags.ignoresSaved || flags.removesFromSite {
+		corrections["ignoreSaved"] = true
+	}
+	if err := conn.call(ctx, http.MethodPost, "/imports/"+x.ID+"/dry-run", corrections, nil); err != nil {
 		return err
 	}
 	if x, err = waitForImport(ctx, conn, x.ID, "planned", line); err != nil {
@@ -107,10 +122,16 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	if err := saveMapping(flags.saveMapping, x.Mapping); err != nil {
 		return err
 	}
+	if flags.removesFromSite || len(openQuestions(x.Table)) == 0 {
+		if err := e.changeSiteMapping(ctx, conn, x.ID, flags); err != nil {
+			return err
+		}
+	}
 	if question := cmp.Or(unansweredQuestionError(x.Table), unansweredReadersError(x.Documents)); flags.dryRun || question != nil {
 		err := e.print(x, func(w printer) {
 			kinds := fetchKindLabels(ctx, e, conn)
 			printDocuments(w, x.Documents)
+			printSavedMapping(w, x.Table)
 			printProposal(w, x.Table, kinds)
 			if !slices.ContainsFunc(openQuestions(x.Table), func(q imports.ImportQuestion) bool { return q.Suggested == "" }) &&
 				unansweredReadersError(x.Documents) == nil {
@@ -139,6 +160,7 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	}
 	if err := e.print(x, func(w printer) {
 		printDocuments(w, x.Documents)
+		printSavedMapping(w, x.Table)
 		printPlan(w, x.Result, fetchKindLabels(ctx, e, conn), false)
 		printUnmappedColumns(w, x.Table)
 		printAssumptions(w, x.Table)
@@ -146,19 +168,6 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 		return err
 	}
 	return failedLinesError(x.Result)
-}
-
-// saveMapping writes a mapping to the file at path, unless that is empty.
-func saveMapping(path, mapping string) error {
-	if path == "" {
-		return nil
-	}
-	if err := os.WriteFile(path, []byte(mapping), 0o666); err != nil {
-		return fault.Wrap(err, fault.Invalid, "command.import", i18n.T(
-			"command.mappingUnwritable", "The mapping file cannot be written. Check its folder and your permissions.",
-		))
-	}
-	return nil
 }
 
 // parseWordFlags parses the --word flags, which map a value in an imported file to a field's choice, as in status:parked=on_hold. It

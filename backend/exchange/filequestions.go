@@ -29,6 +29,18 @@ func (a *Answers) HeaderLine() int {
 	return line
 }
 
+// ReadHeadings returns the FileHeadings that a table has with the answers about its file. A row that may be the header counts as one.
+func ReadHeadings(from io.ReadSeeker, fileName string, answers Answers) ([]string, error) {
+	t := &Table{options: TableOptions{FileName: fileName}}
+	t.Mapping.Answers = answers
+	err := t.openFirst(from)
+	if err == nil && answers.Headings == "" && t.Mapping.Headings == HeadingsAbsent {
+		answers.Headings = headingsPresent
+		return ReadHeadings(from, fileName, answers)
+	}
+	return t.FileHeadings(), err
+}
+
 // openFirst opens the file for the first time, and lists the questions about its sheet, separator, encoding and header row.
 func (t *Table) openFirst(from io.ReadSeeker) error {
 	options := tabular.Options{Encoding: t.Mapping.Encoding, Separator: t.Mapping.Separator, Columns: t.Headings}
@@ -50,6 +62,9 @@ func (t *Table) openFirst(from io.ReadSeeker) error {
 	}
 	if t.fileOptions = rows.Options; rows.Encoding != "" && !t.hasAsked("encoding") {
 		t.addQuestion("encoding", rows.Encoding, plainChoices(tabular.Encodings...)...)
+	}
+	if rows.Separator != "" && !t.hasAsked("separator") {
+		t.addQuestion("separator", rows.Separator, plainChoices(",", ";", "\t", "|")...)
 	}
 	if t.askAboutHeadings(rows); t.Mapping.HeaderLine() != 0 {
 		t.Headings = nil

@@ -3,6 +3,7 @@ package exchange
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
@@ -81,14 +82,21 @@ const (
 	wordsMaxShown   = 500
 )
 
-// addSample keeps the first distinct values of a column.
+// addSample keeps the first distinct values of a column. One of them goes beyond ASCII if any does, so that a wrong encoding shows.
 func (l *Layout) addSample(column int, cell string) {
-	if len(l.Samples[column]) < samplesOfColumn {
-		if sample := l.sampleOf(column, cell); sample != "" && !slices.Contains(l.Samples[column], sample) {
-			l.Samples[column] = append(l.Samples[column], sample)
+	samples := l.Samples[column]
+	if len(samples) == samplesOfColumn {
+		if !exceedsASCII(cell) || slices.ContainsFunc(samples, exceedsASCII) {
+			return
 		}
+		samples = samples[:samplesOfColumn-1]
+	}
+	if sample := l.sampleOf(column, cell); sample != "" && !slices.Contains(samples, sample) {
+		l.Samples[column] = append(samples, sample)
 	}
 }
+
+func exceedsASCII(text string) bool { return utf8.RuneCountInString(text) != len(text) }
 
 // sampleOf returns a cell as previews and warnings show it: shortened, or masked if it is a secret.
 func (l *Layout) sampleOf(column int, cell string) string {

@@ -78,6 +78,7 @@ type Configuration struct {
 	Automation     []automation.Rule
 	Recurring      []automation.Recurring
 	Mappings       map[string]Mapping
+	TableMappings  []TableMapping
 	Runbooks       []Runbook
 	Approvals      map[string]*approval.Policy // by kind: who approves the records that are not requested through a form
 	Dashboards     []metrics.Dashboard

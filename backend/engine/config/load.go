@@ -85,6 +85,7 @@ func (s *Schema) loadPartly(tree Tree) (*Configuration, []Problem) {
 	l.loadAutomationRules()
 	l.loadEach(filesRecurring, l.loadRecurring)
 	l.loadEach(filesMapping, l.loadMapping)
+	l.loadEach(filesTableMapping, l.loadTableMapping)
 	l.loadEach(filesRunbook, l.loadRunbook)
 	l.loadSections(StageLast)
 	l.denominate()

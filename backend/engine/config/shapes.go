@@ -168,6 +168,10 @@ func (s *Schema) engineFiles() []FileShape {
 		},
 		{filesMapping, i18n.T("config.aboutMapping", "A mapping for importing another system's incident log."), false, mappingShape(), 310},
 		{
+			filesTableMapping, i18n.T("config.aboutTableMapping", "A mapping for importing the tables that have certain headers."), false,
+			tableMappingShape(), 315,
+		},
+		{
 			filesRunbook, i18n.T("config.aboutRunbook", "A procedure in Markdown, with front matter between two lines of three dashes."),
 			false, runbookShape(), 320,
 		},

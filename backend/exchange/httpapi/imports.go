@@ -59,6 +59,13 @@ func (s routes) registerImportsAndExport(router *web.Router) {
 		router, http.MethodPost, "/imports/{id}/outcome", "preview-import-outcome", "Show what the import would do with corrections",
 		s.previewOutcome,
 	)
+	web.Handle(
+		router, http.MethodPost, "/imports/{id}/save-mapping", "save-import-mapping", "Save a table's mapping for the site", s.saveMapping,
+	)
+	web.Handle(
+		router, http.MethodPost, "/imports/{id}/remove-mapping", "remove-import-mapping", "Remove the site's mapping for a table's headings",
+		s.removeMapping,
+	)
 	web.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Run the import", s.runImport)
 	web.Handle(
 		router, http.MethodPost, "/imports/{id}/cancel", "cancel-import", "Cancel the import and keep the records imported so far",
@@ -129,6 +136,29 @@ func (s routes) previewOutcome(ctx context.Context, in *layoutInput) (*web.Body[
 		return nil, err
 	}
 	return web.Respond(im.Outcome(ctx, in.ID, in.Body))
+}
+
+type saveMappingInput struct {
+	ImportPath
+	Body struct {
+		Name string `json:"name" maxLength:"100"`
+	}
+}
+
+func (s routes) saveMapping(ctx context.Context, in *saveMappingInput) (*web.Body[imports.SiteMappingResult], error) {
+	im, err := s.imports(ctx, "api.saveMapping")
+	if err != nil {
+		return nil, err
+	}
+	return web.Respond(im.SaveForSite(ctx, in.ID, in.Body.Name))
+}
+
+func (s routes) removeMapping(ctx context.Context, in *ImportPath) (*web.Body[imports.SiteMappingResult], error) {
+	im, err := s.imports(ctx, "api.removeMapping")
+	if err != nil {
+		return nil, err
+	}
+	return web.Respond(im.RemoveFromSite(ctx, in.ID))
 }
 
 // runImport starts importing a planned file in the background, and returns the import's state.

@@ -18,6 +18,8 @@ func Module(current func() *imports.Imports) web.Module {
 		Routes:  func(router *web.Router, s *web.Server) { routes{s, current}.register(router) },
 		Classes: routeClasses,
 		Exports: map[string]string{"export": policy.RecordExport},
+
+		DraftEdits: []string{"save-import-mapping", "remove-import-mapping"},
 	}
 }
 
@@ -54,5 +56,6 @@ var routeClasses = web.RouteClasses{
 	web.ForBrowser: {
 		"begin-import", "cancel-import", "export", "get-import", "import-chunk", "plan-import", "run-import",
 		"list-imports", "preview-import-undo", "undo-import", "preview-import-layout", "preview-import-outcome",
+		"save-import-mapping", "remove-import-mapping",
 	},
 }

@@ -62,10 +62,13 @@ func (in tableInput) with(mapping string, next ImportCorrections, shown *ImportT
 	}
 	if in.Answers = maps.Clone(in.Answers); shown != nil &&
 		(cmp.Or(next.Kind, shown.Kind) != shown.Kind || slices.ContainsFunc(shown.Questions, changes)) {
-		in.ImportCorrections = ImportCorrections{Kind: in.Kind, Answers: in.Answers}
+		in.ImportCorrections = ImportCorrections{Kind: in.Kind, Answers: in.Answers, IgnoreSaved: in.IgnoreSaved}
 		maps.DeleteFunc(in.Answers, func(about, _ string) bool { return !slices.Contains(fileQuestions, about) })
 	}
-	in.Kind, in.Key = cmp.Or(next.Kind, in.Kind), cmp.Or(next.Key, in.Key)
+	if _, isRemapped := next.Columns[in.Answers[exchange.QuestionTitle]]; isRemapped {
+		delete(in.Answers, exchange.QuestionTitle)
+	}
+	in.Kind, in.Key, in.IgnoreSaved = cmp.Or(next.Kind, in.Kind), cmp.Or(next.Key, in.Key), cmp.Or(next.IgnoreSaved, in.IgnoreSaved)
 	in.Columns, in.Answers, in.Words = merged(in.Columns, next.Columns), merged(in.Answers, next.Answers), merged(in.Words, nil)
 	for field, words := range next.Words {
 		in.Words[field] = merged(in.Words[field], words)

@@ -23,10 +23,12 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 	"holdfast/backend/itsm/knowledge"
 	"holdfast/backend/site"
+	"holdfast/backend/site/configedit"
 )
 
-// ConfigDraft is this device's draft of the configuration, which holds the runbooks.
+// ConfigDraft is this device's draft of the configuration, which holds the runbooks and the site's mappings.
 type ConfigDraft interface {
+	configedit.Repository
 	// Files returns the files of a commit, or of the draft if commit is empty.
 	Files(ctx context.Context, commit string) (config.Tree, error)
 	// EditFiles saves what edit makes of the draft's commit and files.

@@ -36,7 +36,23 @@ type ImportTable struct {
 	Questions []ImportQuestion     `json:"questions" doc:"the open questions, and the settings that have an answer"`
 
 	Assumptions []i18n.Text `json:"assumptions,omitempty" doc:"what the import supplies or decides for all rows"`
+
+	Saved    *ImportSavedMapping `json:"saved,omitempty" doc:"the mapping that was saved for these headings"`
+	Reusable bool                `json:"reusable,omitempty" doc:"the mapping can be saved: the file is a table with a header row"`
 }
+
+// ImportSavedMapping is the site's mapping for a table's headings, or else the one that this device remembers.
+type ImportSavedMapping struct {
+	Name  string `json:"name,omitempty" doc:"of the site's mapping; absent for the device's"`
+	State string `json:"state" enum:"used,declined,other_kind" doc:"other_kind: it is not used, because the table lists another kind"`
+}
+
+// The states of a saved mapping.
+const (
+	SavedUsed      = "used"
+	savedDeclined  = "declined"
+	savedOtherKind = "other_kind"
+)
 
 // ImportColumn is a column with some of its values.
 type ImportColumn struct {
@@ -91,6 +107,8 @@ type ImportCorrections struct {
 	Columns map[string]string            `json:"columns,omitempty" doc:"the target field by heading; empty skips the column"`
 	Words   map[string]map[string]string `json:"words,omitempty" doc:"the target choice by field and value; empty skips the value"`
 	Answers map[string]string            `json:"answers,omitempty" doc:"answers to the questions, keyed by their about value, or by about:column"`
+
+	IgnoreSaved *bool `json:"ignoreSaved,omitempty" doc:"true declines the mappings that the site and the device have saved"`
 }
 
 // ImportMatch is a name in the file that refers to an existing record.

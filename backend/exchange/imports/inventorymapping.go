@@ -39,14 +39,14 @@ func (im *Imports) mapInventories(
 	}
 	s.columns = slices.Sorted(maps.Keys(mapping.Fields))
 	if s.mapping != "" {
-		supplied, _, err := im.mappingFor(s)
+		supplied, err := parseMapping(s.mapping)
 		if err != nil {
 			return "", err
 		}
-		mapping.State, mapping.Words = cmp.Or(supplied.Mapping.State, status), supplied.Mapping.Words
-		mapping.Key = supplied.Mapping.Key
-		if len(supplied.Mapping.Fields) > 0 {
-			mapping.Fields = supplied.Mapping.Fields
+		mapping.State, mapping.Words = cmp.Or(supplied.State, status), supplied.Words
+		mapping.Key = supplied.Key
+		if len(supplied.Fields) > 0 {
+			mapping.Fields = supplied.Fields
 		}
 	}
 	mapping, err := applyCorrections(mapping, corrections)

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"holdfast/backend/core/diskfile"
+	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
 	"holdfast/backend/exchange/vocabulary"
-	"holdfast/backend/format/budget"
 )
 
 // savedMappingsMax bounds the saved mappings; the least recently used is dropped first.
@@ -32,6 +32,8 @@ type savedMapping struct {
 	Import string `json:"import,omitempty"`
 	// CustomFields are those that the kind had at the time. It is nil in mappings of releases that did not note them.
 	CustomFields []string `json:"customFields"`
+
+	site config.TableMapping // where it is from, if the site has saved it
 }
 
 func customFieldsOf(kind *record.Kind) []string {
@@ -108,11 +110,20 @@ func (m *savedMappings) find(headings []string) savedMapping {
 	return m.byHeadings[headingsKey(headings)]
 }
 
-// save stores the mapping for the next table with these headings, and drops the least recently used beyond savedMappingsMax. Encoding,
-// separator, sheet, item, status and the choice to replace manual edits are not stored, because they are decided anew for each file.
+// forNextFile returns a mapping without what is decided anew for each file: where and how it holds its table, the record that it is about,
+// and what becomes of manual edits and of unknown values.
+func forNextFile(mapping exchange.TableMapping) exchange.TableMapping {
+	mapping.Encoding, mapping.Separator, mapping.Sheet, mapping.Item, mapping.Edited, mapping.Values = "", "", "", "", "", ""
+	if mapping.HeaderLine() != 0 {
+		mapping.Headings = ""
+	}
+	return mapping
+}
+
+// save stores the mapping for the next table with these headings, and drops the least recently used beyond savedMappingsMax.
 func (m *savedMappings) save(headings []string, mapping exchange.TableMapping, custom []string, id string, now time.Time) error {
-	mapping.Encoding, mapping.Separator, mapping.Sheet, mapping.Item = "", "", "", ""
-	mapping.Edited, mapping.Status = "", ""
+	mapping = forNextFile(mapping)
+	mapping.Status = "" // Nobody has asked for it to be remembered.
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, isKnown := m.byHeadings[headingsKey(headings)]; isKnown {
@@ -150,23 +161,49 @@ func (m *savedMappings) write() error {
 // saveMapping remembers the column mapping of a table that is about to be imported, for the next table with the same headings. It does
 // nothing for other formats.
 func (im *Imports) saveMapping(s *source, id string) error {
-	if s.view == nil || s.isInventory {
+	if s.view == nil || !s.view.Reusable {
 		return nil
 	}
-	var mapping exchange.TableMapping
-	if err := budget.UnmarshalYAML([]byte(s.mapping), &mapping); err != nil {
+	mapping, err := parseMapping(s.mapping)
+	if err != nil {
 		return err
 	}
-	if mapping.Headings == exchange.HeadingsAbsent {
-		return nil // Made-up headings say nothing about the next file.
-	}
-	if mapping.HeaderLine() != 0 {
-		mapping.Headings = "" // The next file may have its headings in another line.
-	}
-	mapping.Values = "" // The next file has other words.
 	var custom []string
 	if kind, isKnown := im.config.Kinds().Kind(mapping.Kind); isKnown {
 		custom = customFieldsOf(kind)
 	}
 	return im.mappings.save(s.columns, mapping, custom, id, im.config.Wall())
+}
+
+// savedMappingFor returns the site's mapping for the headings of the table in s, or else this device's, or else the zero value. It reports
+// whether the headings could be read.
+func (im *Imports) savedMappingFor(s *source, answers map[string]string) (found savedMapping, hasHeadings bool, err error) {
+	site := im.siteMappingFor(s, answers)
+	headings := site.Headings
+	if site.Path != "" {
+		found = savedMapping{KindChecked: true, site: site}
+		found.Mapping, err = parseMapping(site.Text)
+	} else if table, err := openUsualList(s.content, s.columns); err == nil && table.Question == nil {
+		found, headings = im.mappings.find(table.Headings), table.Headings
+	} else {
+		return found, false, nil
+	}
+	if kind, isKnown := im.config.Kinds().Kind(found.Mapping.Kind); isKnown {
+		found.followCustomFields(headings, kind)
+	}
+	return found, true, blameSiteMapping(err, site)
+}
+
+// describe returns what the user is told about a mapping that was looked up, or nil.
+func (s *savedMapping) describe(isDeclined, isUsed bool) *ImportSavedMapping {
+	switch {
+	case s.Mapping.Kind == "" && s.site.Path == "":
+	case isDeclined:
+		return &ImportSavedMapping{s.site.Label, savedDeclined}
+	case isUsed:
+		return &ImportSavedMapping{s.site.Label, SavedUsed}
+	case s.site.Path != "":
+		return &ImportSavedMapping{s.site.Label, savedOtherKind}
+	}
+	return nil
 }

@@ -108,9 +108,11 @@ func (im *Imports) openSource(ctx context.Context, j *job, mapping string, corre
 	}
 	if err != nil {
 		s.close()
-		// Publish the columns and the mapping, so that the user can correct the mapping and check the file again.
+		// Publish the columns and the mapping, so that the user can correct them. A refused correction leaves a checked table as it was.
 		im.update(j, func(view *Import) {
-			view.Mapping, view.Columns, view.Table = cmp.Or(s.mapping, view.Mapping), s.columns, s.view
+			if view.Plan == nil || view.Table == nil {
+				view.Mapping, view.Columns, view.Table = cmp.Or(s.mapping, view.Mapping), s.columns, s.view
+			}
 		})
 		return nil, err
 	}
@@ -242,11 +244,21 @@ func (im *Imports) openLog(ctx context.Context, s *source) error {
 // openTable makes s read a table with the supplied, saved or suggested mapping and the user's corrections. It stores the resulting
 // mapping, layout and open questions in s even if reading the table fails.
 func (im *Imports) openTable(ctx context.Context, s *source, kind string, corrections *ImportCorrections) error {
-	found, saved, err := im.mappingFor(s)
+	var found savedMapping
+	var saved bool
+	mapping, err := parseMapping(s.mapping)
+	isDeclined := corrections.IgnoreSaved != nil && *corrections.IgnoreSaved
+	if s.mapping == "" {
+		if found, saved, err = im.savedMappingFor(s, corrections.Answers); isDeclined {
+			err = nil
+		} else {
+			mapping = found.Mapping
+		}
+	}
 	if err != nil {
 		return err
 	}
-	mapping, kind := found.Mapping, cmp.Or(corrections.Kind, kind)
+	kind = cmp.Or(corrections.Kind, kind)
 	isOtherKind := kind != "" && kind != mapping.Kind && !(ticket.IsTicket(kind) && ticket.IsTicket(mapping.Kind))
 	// Releases that did not ask for the kind took any table with names for a list of people.
 	if saved && (isOtherKind || kind == "" && !found.KindChecked && mapping.Kind == identity.Person) {
@@ -288,9 +300,14 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 		return choices
 	}
 	table, err := exchange.ReadTable(s.content, mapping, im.config.Kinds(), options)
+	if table == nil && !isDeclined && len(corrections.Answers) == 0 { // Only an invalid answer leaves no table.
+		return blameSiteMapping(err, found.site)
+	}
 	if table != nil {
 		s.columns, s.hasNoRows = table.FileHeadings(), !table.CanReadRows()
 		s.view, s.survey = im.tableView(&table.Layout), nil
+		s.view.Saved = found.describe(isDeclined, options.IsSaved && table.Mapping.Kind == mapping.Kind)
+		s.view.Reusable = table.Mapping.Headings != exchange.HeadingsAbsent // Made-up headings say nothing about the next file.
 		if err == nil && !s.hasNoRows {
 			s.survey = &table.Survey
 		}
@@ -316,29 +333,17 @@ func writeMapping(mapping *exchange.TableMapping) ([]byte, error) {
 	return json.MarshalIndent(mapping, "", "  ")
 }
 
-// mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings; saved is then
-// true even if none was found. If the headings cannot be read either, it returns the zero mapping and false.
-func (im *Imports) mappingFor(s *source) (mapping savedMapping, saved bool, err error) {
-	const op = "imports.mapping"
-	if s.mapping != "" {
-		if err := budget.UnmarshalYAML([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); fault.Is(err, fault.Invalid) {
-			return mapping, false, err
-		} else if err != nil {
-			return mapping, false, fault.Wrap(
-				err, fault.Invalid, op,
-				i18n.T(
-					"imports.mappingUnreadable", "The mapping cannot be read: {{.detail}}", "detail", yaml.FormatError(err, false, false),
-				),
-			)
-		}
-	} else if table, err := openUsualList(s.content, s.columns); err == nil && table.Question == nil {
-		mapping = im.mappings.find(table.Headings)
-		if kind, isKnown := im.config.Kinds().Kind(mapping.Mapping.Kind); isKnown {
-			mapping.followCustomFields(table.Headings, kind)
-		}
-		return mapping, true, nil
+// parseMapping reads the text of a mapping file. An empty text is the zero mapping.
+func parseMapping(text string) (mapping exchange.TableMapping, err error) {
+	if text == "" {
+		return mapping, nil
 	}
-	return mapping, false, nil
+	if err = budget.UnmarshalYAML([]byte(text), &mapping, yaml.Strict()); err == nil || fault.Is(err, fault.Invalid) {
+		return mapping, err
+	}
+	return mapping, fault.Wrap(err, fault.Invalid, "imports.mapping", i18n.T(
+		"imports.mappingUnreadable", "The mapping cannot be read: {{.detail}}", "detail", yaml.FormatError(err, false, false),
+	))
 }
 
 // choice returns the key of the option that a cell names, or "".

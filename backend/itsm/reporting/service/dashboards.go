@@ -82,28 +82,6 @@ func DraftDashboards(ctx context.Context, draft configedit.Repository) (dashboar
 	return dashboards, err
 }
 
-// writeDashboardFile writes a dashboard's file to the configuration draft, or removes it if text is empty. It also publishes the draft,
-// unless that has other edits or the user may not publish.
-func writeDashboardFile(ctx context.Context, draft configedit.Repository, key, text, message string) (DashboardSaved, error) {
-	status, err := draft.Status(ctx)
-	if err != nil {
-		return DashboardSaved{}, err
-	}
-	before, _ := draft.File(ctx, config.DashboardPath(key), "") // a new dashboard has no file yet
-	if before.Text == text {
-		return DashboardSaved{status.Draft.Changed == 0}, nil
-	}
-	if _, err := draft.Edit(ctx, config.DashboardPath(key), text, before.Commit); err != nil || status.Draft.Changed > 0 {
-		return DashboardSaved{}, err
-	}
-	publication, err := draft.Publish(ctx, message)
-	if fault.Is(err, fault.Forbidden) {
-		return DashboardSaved{}, nil
-	}
-	// A publication that is waiting for the leader needs nothing more from the user.
-	return DashboardSaved{slices.Contains([]string{"published", "merged", "waiting"}, publication.State)}, err
-}
-
 // SaveDashboard validates a dashboard and writes it to the configuration.
 func SaveDashboard(
 	ctx context.Context, r *site.ReadContext, draft configedit.Repository, key string, dashboard metrics.Dashboard,
@@ -113,7 +91,8 @@ func SaveDashboard(
 	if err := cmp.Or(refusal, checkDashboard(ctx, r, dashboard), err); err != nil {
 		return DashboardSaved{}, err
 	}
-	return writeDashboardFile(ctx, draft, key, string(text), "Dashboard "+dashboard.Label)
+	isPublished, err := configedit.PublishFile(ctx, draft, config.DashboardPath(key), string(text), "Dashboard "+dashboard.Label)
+	return DashboardSaved{isPublished}, err
 }
 
 // DeleteDashboard removes a dashboard's file from the configuration. It fails with fault.NotFound if there is none.
@@ -128,5 +107,6 @@ func DeleteDashboard(ctx context.Context, draft configedit.Repository, key strin
 			"reporting.dashboardNotStored", "This dashboard is not stored in the configuration, so it cannot be deleted.",
 		))
 	}
-	return writeDashboardFile(ctx, draft, key, "", "Delete dashboard "+drafted[at].Label)
+	isPublished, err := configedit.PublishFile(ctx, draft, config.DashboardPath(key), "", "Delete dashboard "+drafted[at].Label)
+	return DashboardSaved{isPublished}, err
 }

@@ -701,6 +701,12 @@ var periodKeys = explanations{
 	"services":   i18n.T("fileformat.periodServices", "Only for the assets that these services run on."),
 }.with("every", frequencyKeys)
 
+var tableMappingKeys = explanations{
+	"label":    labelText,
+	"headings": i18n.T("fileformat.tableMappingHeadings", "The headers of the tables that get this mapping, in any order."),
+	"mapping":  i18n.T("fileformat.tableMappingMapping", "The text of a mapping file, as the import screen downloads it."),
+}
+
 var mappingKeys = explanations{
 	"label":         labelText,
 	"missing":       i18n.T("fileformat.mappingMissing", "The text that stands for an empty value in the log."),
@@ -772,6 +778,7 @@ var byPattern = map[string]explanations{
 	"changes/rules.yaml":              changeRulesKeys,
 	"changes/periods/*.yaml":          periodKeys,
 	"mappings/*.yaml":                 mappingKeys,
+	"imports/*.yaml":                  tableMappingKeys,
 	"runbooks/*.md":                   runbookKeys,
 	"branding/branding.yaml":          brandingKeys,
 	"mail/wording.yaml":               inEveryLanguage(mailKeys),
