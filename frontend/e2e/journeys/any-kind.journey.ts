@@ -58,7 +58,8 @@ journey('a kind without its own screens is listed, created, found, linked and im
   const file = join(world.folder, 'loans.csv');
   await writeFile(file, table);
   await frame.goTo('Import & export');
-  await exchange.check(file, 'Loans');
+  await exchange.check(file);
+  await exchange.choose('Import as', 'Loans');
   await expect(exchange.figure(exchange.plan, 'Loans to create')).toHaveText('2');
   await exchange.run();
   await exchange.result.waitFor();

@@ -4,34 +4,31 @@ import type { Locator, Page } from '@playwright/test';
 export class Exchange {
   readonly plan: Locator;
   readonly result: Locator;
+  readonly runButton: Locator;
 
   constructor(private readonly page: Page) {
     this.plan = page.getByRole('region', { name: /^Import preview/ });
     this.result = page.getByRole('region', { name: 'Import result' });
+    this.runButton = page.getByRole('button', { name: /^(Import now|Confirm and import)$/ });
   }
 
-  /** Chooses a file, confirms any doubtful columns and waits for the preview. If `kind` is given, the import is expected to ask for it. */
-  async check(file: string, kind?: string): Promise<void> {
+  /** Chooses a file and waits for its preview or its mapping. */
+  async check(file: string): Promise<void> {
     const chooser = this.page.waitForEvent('filechooser');
     await this.page.getByRole('button', { name: 'Choose a file…' }).click();
     await (await chooser).setFiles(file);
     await this.page.getByRole('button', { name: 'Check the file' }).click();
-    if (kind !== undefined) {
-      const question = this.page.getByRole('combobox', { name: 'Which record type does the file contain?' });
-      if ((await question.inputValue()) !== kind) {
-        await question.click();
-        await this.page.getByRole('option', { name: kind }).click();
-        await this.page.getByRole('combobox', { name: 'Import as' }).waitFor();
-      }
-    }
-    const confirm = this.page.getByRole('button', { name: 'Confirm columns' });
-    await this.plan.or(confirm).waitFor({ timeout: 60_000 });
-    if (await confirm.isVisible()) await confirm.click();
-    await this.plan.waitFor({ timeout: 60_000 });
+    await this.runButton.waitFor({ timeout: 60_000 });
+  }
+
+  /** Picks an option of one of the mapping's selects. */
+  async choose(name: string | RegExp, option: string | RegExp): Promise<void> {
+    await this.page.getByRole('combobox', { name }).click();
+    await this.page.getByRole('option', { name: option }).click();
   }
 
   async run(): Promise<void> {
-    await this.page.getByRole('button', { name: 'Import now' }).click();
+    await this.runButton.click();
   }
 
   /** The value cells of a row in the preview or the result. */

@@ -2790,6 +2790,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/imports/{id}/remove-mapping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Remove the site's mapping for a table's headings */
+        post: operations["remove-import-mapping"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/imports/{id}/run": {
         parameters: {
             query?: never;
@@ -2801,6 +2818,23 @@ export interface paths {
         put?: never;
         /** Run the import */
         post: operations["run-import"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/imports/{id}/save-mapping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Save a table's mapping for the site */
+        post: operations["save-import-mapping"];
         delete?: never;
         options?: never;
         head?: never;
@@ -11438,18 +11472,16 @@ export interface components {
              * @description why the question about columns lists it
              * @enum {string}
              */
-            doubt?: "guessed" | "ambiguous" | "values" | "competing" | "unrecognised";
+            doubt?: "guessed" | "ambiguous" | "values" | "competing";
             /** @description the column holds due dates and is skipped, because Holdfast computes them from priority and service */
             due?: boolean;
             /** @description the target field; absent if the column is not imported */
             field?: string;
-            /** @description for an unrecognised column, the field that the answer columns=suggested gives it */
-            likely?: string;
             name: string;
             samples: string[];
         };
         ImportCorrections: {
-            /** @description answers to the questions, keyed by their about value */
+            /** @description answers to the questions, keyed by their about value, or by about:column */
             answers?: {
                 [key: string]: string;
             };
@@ -11457,12 +11489,12 @@ export interface components {
             columns?: {
                 [key: string]: string;
             };
+            /** @description true declines the mappings that the site and the device have saved */
+            ignoreSaved?: boolean;
             /** @description the column that identifies a row; empty for none */
             key?: string;
             /** @description the kind of the records; changing it resets the column mapping */
             kind?: string;
-            /** @description assume the likeliest answers and fields, so that the question about columns confirms them all */
-            propose?: boolean;
             /** @description the target choice by field and value; empty skips the value */
             words?: {
                 [key: string]: {
@@ -11659,10 +11691,14 @@ export interface components {
         };
         ImportQuestion: {
             /** @enum {string} */
-            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited" | "cost" | "keys" | "item" | "dollar" | "yen" | "krone" | "rupee" | "amounts" | "values" | "headings" | "scale" | "columns" | "unreadable" | "equal" | "seats" | "ratings" | "status" | "renewal";
-            /** @description the assumed answer; if absent, the question must be answered before the import */
+            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited" | "cost" | "keys" | "item" | "dollar" | "yen" | "krone" | "rupee" | "amounts" | "values" | "headings" | "scale" | "columns" | "unreadable" | "equal" | "seats" | "ratings" | "status" | "renewal" | "title" | "unit" | "currency";
+            /** @description if absent, the question is open, and the import cannot be run */
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][];
+            /** @description the column that the question is about; its answer then has the key about:column */
+            column?: string;
+            /** @description of an open question: the answer that the plan and the mapping show */
+            suggested?: string;
         };
         ImportReconciliation: {
             /**
@@ -11712,6 +11748,15 @@ export interface components {
             total: number;
             values?: components["schemas"]["ImportedValue"][];
         };
+        ImportSavedMapping: {
+            /** @description of the site's mapping; absent for the device's */
+            name?: string;
+            /**
+             * @description other_kind: it is not used, because the table lists another kind
+             * @enum {string}
+             */
+            state: "used" | "declined" | "other_kind";
+        };
         ImportSkippedFile: {
             path: string;
             reason: string;
@@ -11725,11 +11770,15 @@ export interface components {
             /** @description the column that identifies a row */
             key?: string;
             kind: string;
-            /** @description ambiguities in the file */
+            /** @description the open questions, and the settings that have an answer */
             questions: components["schemas"]["ImportQuestion"][];
+            /** @description the mapping can be saved: the file is a table with a header row */
+            reusable?: boolean;
+            /** @description the mapping that was saved for these headings */
+            saved?: components["schemas"]["ImportSavedMapping"];
             /** @description the tool that exported the table, if its headings identify it */
             tool?: string;
-            /** @description the values found for choice fields */
+            /** @description the values found for choice fields and flags; those of a flag are yes and no */
             words: components["schemas"]["ImportValueMapping"][];
         };
         ImportUndo: {
@@ -11775,6 +11824,8 @@ export interface components {
             total: number;
         };
         ImportValueMapping: {
+            /** @description for an unknown value, the choices to which it can be mapped */
+            choices?: string[];
             /** Format: int64 */
             count: number;
             field: string;
@@ -11790,7 +11841,7 @@ export interface components {
         };
         ImportWarning: {
             /** @enum {string} */
-            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag" | "duplicate_name" | "unused_column" | "secret" | "unresolved" | "circular" | "product_key" | "unknown_class" | "rounded" | "namesake" | "name_only" | "checked_in" | "guessed_currency" | "mixed_currencies" | "third_decimal" | "misfit" | "row_numbers" | "partial" | "guessed_comma" | "merged_person" | "shared_key" | "repeated_key" | "guessed_scale" | "public_comments" | "unlikely_date" | "overridden" | "several_people" | "uncompared";
+            cause: "unused_text" | "unreadable" | "placeholder" | "shared_tag" | "duplicate_name" | "unused_column" | "secret" | "unresolved" | "circular" | "product_key" | "unknown_class" | "rounded" | "namesake" | "name_only" | "checked_in" | "mixed_currencies" | "third_decimal" | "misfit" | "row_numbers" | "partial" | "merged_person" | "shared_key" | "repeated_key" | "public_comments" | "unlikely_date" | "overridden" | "several_people" | "uncompared";
             column: string;
             /**
              * Format: int64
@@ -14579,7 +14630,7 @@ export interface components {
             sentence: string;
         };
         PlanInputBody: {
-            /** @description answers to the questions, keyed by their about value */
+            /** @description answers to the questions, keyed by their about value, or by about:column */
             answers?: {
                 [key: string]: string;
             };
@@ -14587,14 +14638,14 @@ export interface components {
             columns?: {
                 [key: string]: string;
             };
+            /** @description true declines the mappings that the site and the device have saved */
+            ignoreSaved?: boolean;
             /** @description the column that identifies a row; empty for none */
             key?: string;
             /** @description the kind of the records; changing it resets the column mapping */
             kind?: string;
             /** @description YAML or JSON; defaults to the mapping in use, or the built-in one */
             mapping?: string;
-            /** @description assume the likeliest answers and fields, so that the question about columns confirms them all */
-            propose?: boolean;
             /** @description the target choice by field and value; empty skips the value */
             words?: {
                 [key: string]: {
@@ -16091,6 +16142,9 @@ export interface components {
             credentials?: components["schemas"]["SNMPCredential"][];
             settings: components["schemas"]["DiscoverySettings"];
         };
+        SaveMappingInputBody: {
+            name: string;
+        };
         ScanInputBody: {
             /** @description the id of a device that was seen without a scan */
             asset?: string;
@@ -16544,6 +16598,10 @@ export interface components {
             successor?: components["schemas"]["Ref"];
             /** @description this device syncs the site; otherwise only its devices are counted */
             synced: boolean;
+        };
+        SiteMappingResult: {
+            /** @description false if the edit stays in this device's draft of the configuration, which has other edits or errors */
+            published: boolean;
         };
         SiteName: {
             code: string;
@@ -18235,6 +18293,7 @@ export type ImportQuestion = components['schemas']['ImportQuestion'];
 export type ImportReconciliation = components['schemas']['ImportReconciliation'];
 export type ImportRequest = components['schemas']['ImportRequest'];
 export type ImportSample = components['schemas']['ImportSample'];
+export type ImportSavedMapping = components['schemas']['ImportSavedMapping'];
 export type ImportSkippedFile = components['schemas']['ImportSkippedFile'];
 export type ImportTable = components['schemas']['ImportTable'];
 export type ImportUndo = components['schemas']['ImportUndo'];
@@ -18635,6 +18694,7 @@ export type SLANotices = components['schemas']['SLANotices'];
 export type SNMPCredential = components['schemas']['SNMPCredential'];
 export type SaveChannelRequest = components['schemas']['SaveChannelRequest'];
 export type SaveDiscoveryRange = components['schemas']['SaveDiscoveryRange'];
+export type SaveMappingInputBody = components['schemas']['SaveMappingInputBody'];
 export type ScanInputBody = components['schemas']['ScanInputBody'];
 export type ScanResult = components['schemas']['ScanResult'];
 export type Schedule = components['schemas']['Schedule'];
@@ -18676,6 +18736,7 @@ export type Signature = components['schemas']['Signature'];
 export type SiteCheckResult = components['schemas']['SiteCheckResult'];
 export type SiteHolding = components['schemas']['SiteHolding'];
 export type SiteHoldings = components['schemas']['SiteHoldings'];
+export type SiteMappingResult = components['schemas']['SiteMappingResult'];
 export type SiteName = components['schemas']['SiteName'];
 export type SoA = components['schemas']['SoA'];
 export type SoAEntry = components['schemas']['SoAEntry'];
@@ -24602,6 +24663,37 @@ export interface operations {
             };
         };
     };
+    "remove-import-mapping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteMappingResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "run-import": {
         parameters: {
             query?: never;
@@ -24620,6 +24712,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Import"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "save-import-mapping": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SaveMappingInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteMappingResult"];
                 };
             };
             /** @description An error, with a code and a message for users */

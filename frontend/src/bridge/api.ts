@@ -280,7 +280,7 @@ export const api = {
   importChunk: (id: string, n: number, data: string) =>
     put('/imports/{id}/chunks/{number}', { path: { id, number: n }, body: { data } }),
   planImport: (id: string, mapping?: string, corrections: ImportCorrections = {}) =>
-    post('/imports/{id}/dry-run', { path: { id }, body: { mapping, ...corrections, propose: true } }),
+    post('/imports/{id}/dry-run', { path: { id }, body: { mapping, ...corrections } }),
   runImport: (id: string) => post('/imports/{id}/run', { path: { id } }),
   cancelImport: (id: string) => post('/imports/{id}/cancel', { path: { id } }),
   importJob: (id: string, signal?: Signal) => get('/imports/{id}', { path: { id }, signal }),

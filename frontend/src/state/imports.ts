@@ -11,7 +11,7 @@ export const chunkBytes = 256 * 1024;
 export interface ImportRequest {
   as: ImportFormat;
   file: File;
-  /** The kind of record that each row or document becomes. */
+  /** The kind of record that each document becomes. */
   kind?: string;
   /** The documents of which `file` consists, if there are several. */
   files?: ImportFile[];

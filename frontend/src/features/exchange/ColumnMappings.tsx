@@ -1,92 +1,113 @@
+import { useState } from 'react';
 import type { ImportColumn, ImportTable } from '@/bridge/api.gen';
-import { fieldLabel, lookUp } from '@/lib/i18n';
+import type { ImportCorrections } from '@/bridge/types';
+import { fieldLabel, labelFromKey, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { Table } from '@/ui/Table';
 import { Select } from '@/ui/inputs/Select';
+import { describedBelow, Doubt } from './Doubt';
 import classes from './exchange.module.css';
+import { QuestionInput } from './QuestionInput';
+import { type Corrections, isOpen } from './useCorrections';
+import { isUnknown, skipOption, ValueMappings } from './ValueMappings';
 
 /** The option that marks a column as holding the record numbers of the source system. */
-export const numberColumn = '#number';
-/** The option that leaves a column or a value out of the import. */
-export const skipOption = '#nothing';
+const numberOption = '#number';
+/** A wider table lists only the columns that have values or a field. */
+const allColumnsMax = 100;
 
-interface Props {
-  caption: string;
-  table: ImportTable;
-  /** The columns to show. Those with the same heading share a row. */
-  columns: readonly ImportColumn[];
-  /** The options that replace the detected ones, by heading. */
-  chosen: Record<string, string>;
-  choose: (column: string, field: string) => void;
+/** Returns a column for each heading, with the samples of all that share it. */
+function distinctColumns({ columns }: ImportTable): ImportColumn[] {
+  const listed = columns.filter(
+    ({ name, field, samples }) =>
+      name !== '' && (columns.length <= allColumnsMax || field !== undefined || samples.length > 0),
+  );
+  const distinct = new Map<string, ImportColumn>();
+  for (const column of listed) {
+    const earlier = distinct.get(column.name)?.samples ?? [];
+    distinct.set(column.name, { ...column, samples: [...earlier, ...column.samples].slice(0, 3) });
+  }
+  return [...distinct.values()];
 }
 
-/**
- * Maps columns of an imported table to a field, to the source system's record number, or to nothing. It shows their sample values, and why
- * a column is in doubt. Renders nothing without columns.
- */
-export function ColumnMappings({ caption, table, columns, chosen, choose }: Props) {
+function toCorrections(table: ImportTable, name: string, option: string): ImportCorrections {
+  return {
+    columns: { [name]: option === numberOption || option === skipOption ? '' : option },
+    ...(option === numberOption ? { key: name } : name === table.key && { key: '' }),
+    answers: { columns: '', values: '' }, // An earlier confirmation does not cover the doubts that this raises.
+  };
+}
+
+/** Lists a table's columns with their samples, fields, formats and values. Those that are in doubt at first stay at the top. */
+export function ColumnMappings({ table, corrections }: { table: ImportTable; corrections: Corrections }) {
   const t = useText();
-  const names = [...new Set(columns.map((column) => column.name))].filter((name) => name !== '');
-  const data = [
-    { value: skipOption, label: t.importExport.doNotImport },
-    { value: numberColumn, label: t.importExport.formerNumber },
-    ...table.fields.map((field) => ({
-      value: field.key,
-      label: lookUp(t.importExport.extraFields, field.key) ?? fieldLabel(t, field.label),
+  const texts = t.importExport;
+  const columns = distinctColumns(table);
+  const formatsOf = (name: string) => table.questions.filter(({ column }) => column === name);
+  const listsValues = ({ name, field }: ImportColumn) => columns.find((other) => other.field === field)?.name === name;
+  const isDoubtful = (column: ImportColumn) =>
+    column.doubt !== undefined ||
+    formatsOf(column.name).some(isOpen) ||
+    (listsValues(column) && table.words.some((word) => word.field === column.field && isUnknown(word)));
+  const [first] = useState(() => new Set(columns.filter(isDoubtful).map(({ name }) => name)));
+  const options = [
+    { value: skipOption, label: texts.doNotImport },
+    { value: numberOption, label: texts.formerNumber },
+    ...table.fields.map(({ key, label }) => ({
+      value: key,
+      label: lookUp(texts.extraFields, key) ?? fieldLabel(t, label),
     })),
   ];
-  if (names.length === 0) return null;
+  const values = (field: string) => <ValueMappings key={field} table={table} field={field} corrections={corrections} />;
+  const noteOn = ({ name, field, doubt, due }: ImportColumn) => {
+    if (doubt !== undefined) return <Doubt reason={texts.doubts[doubt]} />;
+    return due === true ? texts.dueCalculated : name === table.key && field !== undefined && texts.identifiesRows;
+  };
+  const rows = columns
+    .toSorted((a, b) => Number(first.has(b.name)) - Number(first.has(a.name)))
+    .map((column) => ({
+      key: column.name,
+      cells: [
+        column.name,
+        column.samples.map((sample, i) => <div key={i}>{sample}</div>),
+        <div className={classes.controls}>
+          <Select
+            size="xs"
+            aria-label={`${column.name}: ${texts.targetField}`}
+            inputWrapperOrder={describedBelow}
+            description={noteOn(column)}
+            data={options}
+            {...corrections.bind(
+              `column/${column.name}`,
+              column.field ?? (column.name === table.key ? numberOption : skipOption),
+              (option) => toCorrections(table, column.name, option),
+            )}
+          />
+          {formatsOf(column.name).map((question) => (
+            <QuestionInput key={question.about} question={question} corrections={corrections} />
+          ))}
+          {column.field !== undefined && listsValues(column) && values(column.field)}
+        </div>,
+      ],
+    }));
+  // The importer derives some fields from columns that are mapped to others.
+  const derived = [...new Set(table.words.map(({ field }) => field))]
+    .filter((field) => !columns.some((column) => column.field === field))
+    .map((field) => ({
+      key: `#${field}`,
+      cells: [labelFromKey(t, field), null, <div className={classes.controls}>{values(field)}</div>],
+    }));
   return (
-    <div className={classes.layoutRows} data-question={columns.some(({ doubt }) => doubt !== undefined) || undefined}>
-      <Table
-        variant="plain"
-        caption={caption}
-        columns={[
-          { label: t.importExport.column, rowHeader: true },
-          { label: t.importExport.targetField },
-          { label: t.importExport.sampleValues, className: 'muted' },
-        ]}
-        rows={names.map((name) => {
-          const column = columns.find((candidate) => candidate.name === name);
-          const detected = column?.field ?? (name === table.key ? numberColumn : skipOption);
-          return {
-            key: name,
-            cells: [
-              name,
-              <>
-                <Select
-                  size="xs"
-                  aria-label={`${name}: ${t.importExport.targetField}`}
-                  data={data}
-                  value={chosen[name] ?? detected}
-                  onChange={(field) => {
-                    choose(name, field);
-                  }}
-                />
-                {column?.due === true && <span className="muted">{t.importExport.dueCalculated}</span>}
-                {column?.doubt !== undefined && chosen[name] === undefined && (
-                  <span className="muted">{t.importExport.doubts[reasonToShow(column, column.doubt)]}</span>
-                )}
-              </>,
-              columns
-                .filter((candidate) => candidate.name === name)
-                .flatMap((candidate) => candidate.samples)
-                .slice(0, 3)
-                .join(' · '),
-            ],
-          };
-        })}
-      />
-    </div>
+    <Table
+      variant="multiline"
+      className={classes.columns}
+      caption={texts.columnsTitle}
+      columns={[
+        { label: texts.column, rowHeader: true },
+        { label: texts.sampleValues, className: classes.cellSamples },
+        { label: texts.targetField },
+      ]}
+      rows={[...rows, ...derived]}
+    />
   );
-}
-
-/** Whether a column is imported into a field other than the additional details. */
-export function hasOwnField({ field }: ImportColumn): boolean {
-  return field !== undefined && field !== 'other_details';
-}
-
-/** A preselected field is a guess, even if the heading is not recognised. */
-function reasonToShow(column: ImportColumn, doubt: NonNullable<ImportColumn['doubt']>) {
-  return doubt === 'unrecognised' && hasOwnField(column) ? 'guessed' : doubt;
 }

@@ -24,7 +24,6 @@ import { useMay } from '@/state/metadata';
 import { toast } from '@/state/toasts';
 import { useDroppedFiles } from '@/records/attachments/useDroppedFiles';
 import type { ScreenProps } from '@/records/feature';
-import { useImportableKinds } from '@/records/kinds';
 import { useAction } from '@/state/useAction';
 import { Page, Section } from '@/ui/page';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
@@ -46,24 +45,26 @@ const folderInput = { webkitdirectory: '' };
 export function ExchangeScreen({ search }: ScreenProps) {
   const t = useText();
   return (
-    <Page title={t.importExport.title} narrow>
-      <Section title={t.importExport.importTitle}>
-        <ImportSection documents={firstParam(search['documents'])} />
-      </Section>
-      <PastImports />
-      <Section title={t.apiImport.entry}>
-        <div className={classes.form}>
-          <p className="muted">{t.apiImport.kind.emptyHint}</p>
-          <div className={classes.line}>
-            <Button component={Link} to="/import/api" variant="default">
-              {t.apiImport.show}
-            </Button>
+    <Page title={t.importExport.title}>
+      <div className={classes.screen}>
+        <Section title={t.importExport.importTitle}>
+          <ImportSection documents={firstParam(search['documents'])} />
+        </Section>
+        <PastImports />
+        <Section title={t.apiImport.entry}>
+          <div className={classes.form}>
+            <p className="muted">{t.apiImport.kind.emptyHint}</p>
+            <div className={classes.line}>
+              <Button component={Link} to="/import/api" variant="default">
+                {t.apiImport.show}
+              </Button>
+            </div>
           </div>
-        </div>
-      </Section>
-      <Section title={t.importExport.exportTitle}>
-        <ExportSection />
-      </Section>
+        </Section>
+        <Section title={t.importExport.exportTitle}>
+          <ExportSection />
+        </Section>
+      </div>
     </Page>
   );
 }
@@ -118,16 +119,14 @@ export function UploadProgress({ upload }: { upload: ImportUpload }) {
 }
 
 /**
- * Asks for files, their format and the kind of record, then starts the upload and dry run. Requires the ticket.import permission.
+ * Asks for files and their format, then starts the upload and dry run. Requires the ticket.import permission.
  * `documents` preselects an import of documents as that kind.
  */
 function ImportFileForm({ documents }: { documents: string }) {
   const t = useText();
   const language = useLanguage();
   const canImport = useMay('ticket.import');
-  const kinds = useImportableKinds();
   const [format, setFormat] = useState<ImportFormat>(documents === '' ? 'auto' : 'documents');
-  const [kind, setKind] = useState('incident');
   const [documentKind, setDocumentKind] = useState<DocumentKind>(documents === 'runbook' ? 'runbook' : 'article');
   const [chosen, setChosen] = useState<File[]>([]);
   const upload = joinFiles(chosen);
@@ -137,7 +136,6 @@ function ImportFileForm({ documents }: { documents: string }) {
       beginImport({
         as: format,
         ...upload,
-        ...(format === 'csv' ? { kind } : {}),
         ...(format === 'documents' ? { kind: documentKind } : {}),
       }),
   );
@@ -162,15 +160,6 @@ function ImportFileForm({ documents }: { documents: string }) {
         onChange={setFormat}
         maw={520}
       />
-      {format === 'csv' && (
-        <Select
-          label={t.importExport.kind}
-          data={kinds.map((option) => ({ value: option.kind, label: option.texts(t).plural }))}
-          value={kind}
-          onChange={setKind}
-          maw={520}
-        />
-      )}
       {format === 'documents' && <DocumentKindSelect kind={documentKind} choose={setDocumentKind} />}
       <div className={classes.field}>
         <span className={classes.label} aria-hidden>

@@ -154,16 +154,6 @@ it('lists the fields of a kind whose name contains an underscore', () => {
   expect(screen.getByText('unit_worth').closest('tr')).toHaveTextContent('Rateunit_worth');
 });
 
-it('leaves unknown statuses to their question, and lists the other errors', () => {
-  const errors = [...plan.errors, { line: 3, reason: 'Parked is unknown.', code: 'unknownState' }];
-  const words = [{ field: 'status', word: 'Parked', known: false, count: 1, suggested: 'on_hold' }];
-  const table = { kind: 'incident', columns: [], fields: [], questions: [], words };
-  renderStage({ state: 'planned', plan: { ...plan, errors }, table });
-  expect(screen.queryByText('Parked is unknown.')).toBeNull();
-  expect(screen.getByText(/^1 row has an unknown status/)).toBeVisible();
-  expect(screen.getByText('The date is none.')).toBeVisible();
-});
-
 it.each([
   [{ plan }, 'Cancelled. Nothing was imported.'],
   [{ plan, result: plan }, 'Records imported so far are kept.'],

@@ -20,10 +20,9 @@ import { Table } from '@/ui/Table';
 import { DocumentOptions } from './DocumentOptions';
 import { type Answers, DocumentPages } from './DocumentPages';
 import classes from './exchange.module.css';
-import { PlanView } from './PlanView';
+import { changesNothing, PlanView } from './PlanView';
 import { ProgressLine } from './ProgressLine';
-import { TableLayout } from './TableLayout';
-import { fileQuestions } from './useCorrectedTable';
+import { TableImport } from './TableImport';
 
 const emptyPlan: ImportPlan = {
   create: {},
@@ -118,6 +117,12 @@ export function ImportStage({ job, startOver, run }: ImportStageProps) {
       </Button>
     </div>
   );
+  const leave = () => {
+    cancel();
+    startOver();
+  };
+  if (job.table !== undefined && ['planning', 'planned', 'failed'].includes(job.state))
+    return <TableImport job={job} table={job.table} leave={leave} />;
   switch (job.state) {
     case 'receiving':
       return progress(t.importExport.sending, 0);
@@ -126,7 +131,7 @@ export function ImportStage({ job, startOver, run }: ImportStageProps) {
     case 'running':
       return progress(t.importExport.running, job.total);
     case 'planned':
-      return <ImportPreview job={job} startOver={startOver} run={run} />;
+      return <ImportPreview job={job} leave={leave} run={run} />;
     case 'done':
       return <ImportResult job={job} startOver={startOver} />;
     case 'cancelled':
@@ -152,8 +157,7 @@ export function ImportStage({ job, startOver, run }: ImportStageProps) {
               <span className="faint mono">{t.errors.code({ code: job.problem?.code ?? '' })}</span>
             </p>
           </div>
-          <TableLayoutSection job={job} run={run} />
-          <MappingEditor job={job} run={run} open={(job.table ?? null) === null} />
+          <MappingEditor job={job} run={run} open />
           {importAgainButton}
         </div>
       );
@@ -202,69 +206,40 @@ function ImportResult({ job, startOver }: Pick<ImportStageProps, 'job' | 'startO
 }
 
 /**
- * Shows an import's dry run and mappings, with buttons to start or cancel it; `run` sends any of these requests. The
+ * Shows the dry run of anything but a table, with buttons to start or cancel it; `run` sends any of these requests. The
  * import cannot start while corrections are unchecked or there is nothing to import.
  */
-function ImportPreview({ job, startOver, run }: ImportStageProps) {
+function ImportPreview({ job, leave, run }: Pick<ImportStageProps, 'job' | 'run'> & { leave: () => void }) {
   const t = useText();
   const plan = job.plan ?? emptyPlan;
-  const nothingToImport = Object.values(plan.create).every((n) => n === 0) && plan.change === 0;
-  const hasOpenQuestions = (job.table?.questions ?? []).some(
-    (question) => (question.answer ?? '') === '' || question.about === 'columns',
-  );
-  // The question about unknown statuses stands for the errors of their rows.
-  const rowsInQuestion = (job.table?.words ?? [])
-    .filter((word) => word.field === 'status' && word.suggested !== undefined)
-    .reduce((sum, word) => sum + word.count, 0);
-  const errors = plan.errors.filter((error) => rowsInQuestion === 0 || error.code !== 'unknownState');
-  const [corrected, setCorrected] = useState(false);
+  const nothingToImport = changesNothing(plan);
   const [remapped, setRemapped] = useState(false);
   const [pending, setPending] = useState<Answers>({});
-  const unchecked = !hasOpenQuestions && (corrected || remapped || Object.keys(pending).length > 0);
+  const unchecked = remapped || Object.keys(pending).length > 0;
   const lacksReaders = job.documents?.asksForReaders === true && job.documents.readers === undefined;
   const answer = (answers: Answers) => {
     run(() => api.planImport(job.id, undefined, { answers: { ...pending, ...answers } }));
   };
-  const leave = () => {
-    run(() => api.cancelImport(job.id));
-    startOver();
-  };
   return (
     <div className={classes.form}>
-      {hasOpenQuestions ? (
-        <p role="status" className={classes.hint}>
-          {t.importExport.ambiguous}
-        </p>
-      ) : (
-        <PlanView
-          done={false}
-          title={`${t.importExport.planTitle}: ${job.name}`}
-          plan={{ ...plan, errors, failed: plan.failed - rowsInQuestion }}
-        />
-      )}
-      {!hasOpenQuestions && rowsInQuestion > 0 && (
-        <p role="status" className={classes.errors}>
-          {t.importExport.unknownStatuses({ count: rowsInQuestion })}
-        </p>
-      )}
-      {!hasOpenQuestions && nothingToImport && plan.errors.length === 0 && job.documents === undefined && (
+      <PlanView done={false} title={`${t.importExport.planTitle}: ${job.name}`} plan={plan} />
+      {nothingToImport && plan.errors.length === 0 && job.documents === undefined && (
         <p role="status">{t.importExport.nothingNew}</p>
       )}
       {job.documents !== undefined && <DocumentOptions documents={job.documents} answer={answer} />}
-      <TableLayoutSection job={job} run={run} onTouched={setCorrected} />
       <MappingEditor
         key={job.mapping ?? ''}
         job={job}
         run={run}
         onTouched={setRemapped}
-        open={(job.table ?? null) === null && (job.columns ?? []).length > 0}
+        open={(job.columns ?? []).length > 0}
       />
       <div className={classes.line}>
         <Button
           onClick={() => {
             run(() => api.runImport(job.id));
           }}
-          disabled={nothingToImport || unchecked || hasOpenQuestions || lacksReaders}
+          disabled={nothingToImport || unchecked || lacksReaders}
           {...(unchecked ? { 'aria-describedby': 'check-first' } : {})}
         >
           {t.importExport.run}
@@ -294,39 +269,8 @@ function ImportPreview({ job, startOver, run }: ImportStageProps) {
   );
 }
 
-/** The props shared by the editable parts of an import plan. */
-interface EditableProps {
-  onTouched?: (touched: boolean) => void;
-}
-
 /**
- * Lets the user correct the column and value mapping of an imported table, and requests a new dry run through `run`.
- * `onTouched` is told whether there are unchecked corrections. Renders nothing for other file formats.
- */
-function TableLayoutSection({ job, run, onTouched }: Pick<ImportStageProps, 'job' | 'run'> & EditableProps) {
-  const table = job.table ?? null;
-  if (table === null) return null;
-  return (
-    <TableLayout
-      key={JSON.stringify(table)}
-      importId={job.id}
-      table={table}
-      correct={(corrections) => {
-        run(() => api.planImport(job.id, undefined, corrections));
-      }}
-      reread={(about, answer) => {
-        const kept = fileQuestions.slice(0, fileQuestions.indexOf(about));
-        const earlier = table.questions.filter((question) => kept.includes(question.about));
-        const answers = { ...Object.fromEntries(earlier.map((one) => [one.about, one.answer])), [about]: answer };
-        run(() => api.planImport(job.id, JSON.stringify(answers)));
-      }}
-      {...(onTouched === undefined ? {} : { onTouched })}
-    />
-  );
-}
-
-/**
- * A collapsible editor, expanded if `open`, for the text that maps columns to fields. It requests a new dry run
+ * A collapsible editor, expanded if `open`, for the text that maps an incident log. It requests a new dry run
  * through `run`, and tells `onTouched` whether there are unchecked edits. Hidden for files that name their own fields.
  */
 function MappingEditor({
@@ -334,7 +278,7 @@ function MappingEditor({
   run,
   open,
   onTouched,
-}: Pick<ImportStageProps, 'job' | 'run'> & EditableProps & { open: boolean }) {
+}: Pick<ImportStageProps, 'job' | 'run'> & { open: boolean; onTouched?: (touched: boolean) => void }) {
   const t = useText();
   const meta = useMeta();
   const mapping = useDraftText(`import/${job.id}`, job.mapping ?? '');
@@ -411,7 +355,7 @@ function FieldKeys({ fields }: { fields: readonly FieldMeta[] }) {
   const t = useText();
   if (fields.length === 0) return null;
   return (
-    <div className={classes.layoutRows}>
+    <div className={classes.fieldKeys}>
       <Table
         variant="plain"
         caption={t.importExport.fields}

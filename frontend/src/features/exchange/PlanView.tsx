@@ -12,6 +12,9 @@ import { PlanWarnings } from './PlanWarnings';
 
 const maxErrorsShown = 200;
 
+export const changesNothing = (plan: ImportPlan) =>
+  Object.values(plan.create).every((n) => n === 0) && plan.change === 0;
+
 /**
  * Summarises what an import would do or has done: how many records are created, changed and skipped, and why they are skipped. It also
  * lists any unreadable lines, warnings, missing or unmapped fields, kept manual edits, changed values, name matches and samples.

@@ -3,214 +3,187 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { ImportTable } from '@/bridge/api.gen';
+import type { Import, ImportPlan, ImportQuestion, ImportTable } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { KindsContext, genericKindConfig } from '@/records/kinds';
-import { TableLayout } from './TableLayout';
+import { ImportProgress } from './ImportProgress';
 
-const kinds = [
-  { ...genericKindConfig('incident', 'Incident'), imported: true },
-  { ...genericKindConfig('request', 'Request'), imported: true },
+const kinds = ['Incident', 'Request'].map((label) => ({
+  ...genericKindConfig(label.toLowerCase(), label),
+  imported: true,
+}));
+const fields = [
+  { name: 'status', label: 'Status', type: 'choice', choices: [{ key: 'on_hold', label: 'On hold' }] },
+  { name: 'major', label: 'Major', type: 'flag' },
 ];
-
+const plan: ImportPlan = {
+  create: { incident: 17 },
+  change: 0,
+  skip: 0,
+  steps: 0,
+  failed: 0,
+  reasons: {},
+  kept: {},
+  lacking: {},
+  leftOut: {},
+  errors: [],
+  samples: [],
+};
 const table: ImportTable = {
   kind: 'incident',
   key: 'Nr',
   columns: [
     { name: 'Nr', samples: ['1', '2'] },
     { name: 'Titel', field: 'title', samples: ['Scanner klemmt'] },
-    { name: 'Bemerkung', samples: ['bezahlt'] },
+    { name: 'Groß', field: 'major', samples: ['x'] },
   ],
-  fields: [
-    { key: 'title', label: 'Title' },
-    { key: 'description', label: 'Description' },
-  ],
-  words: [{ field: 'status', word: 'geparkt', known: false, count: 3 }],
-  questions: [
-    {
-      about: 'dates',
-      choices: [
-        { key: 'day-first', sample: '3/4/26 = 3 April 2026' },
-        { key: 'month-first', sample: '3/4/26 = 4 March 2026' },
-      ],
-    },
-  ],
+  fields: ['Title', 'Major'].map((label) => ({ key: label.toLowerCase(), label })),
+  words: [],
+  questions: [],
 };
+const dates: ImportQuestion = { about: 'dates', choices: [{ key: 'day-first', sample: '3/4/26 = 3 April 2026' }] };
+
+const jobWith = (part: Partial<ImportTable>, rest: Partial<Import> = {}): Import => ({
+  id: 'j',
+  name: 'a.csv',
+  state: 'planned',
+  done: 0,
+  total: 0,
+  rate: 0,
+  plan,
+  table: { ...table, ...part },
+  ...rest,
+});
 
 afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function renderLayout(part: Partial<ImportTable> = {}, corrected: Partial<ImportTable> = {}) {
+/** Shows `first`, and answers each dry run with the next of `later`. `sent` lists the dry runs' bodies, and "run". */
+async function renderImport(first: Import, ...later: Import[]) {
+  let job = first;
+  const sent: unknown[] = [];
   vi.stubGlobal('fetch', (url: string, { body }: { body: string }) => {
-    const plan = { create: { incident: body.includes('"description"') ? 41 : 17 }, change: 0, skip: 0, errors: [] };
-    return Promise.resolve(Response.json(url.endsWith('/outcome') ? plan : { ...table, ...part, ...corrected }));
+    if (url.endsWith('/run')) sent.push('run');
+    if (url.endsWith('/dry-run')) {
+      sent.push(JSON.parse(body));
+      job = later.shift() ?? job;
+    }
+    return Promise.resolve(Response.json(job));
   });
-  const correct = vi.fn();
-  const reread = vi.fn();
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity } } });
-  const status = {
-    name: 'status',
-    label: 'Status',
-    type: 'choice',
-    rule: 'state',
-    choices: [
-      { key: 'new', label: 'New' },
-      { key: 'on_hold', label: 'On hold' },
-    ],
-  };
-  client.setQueryData(keys.meta, { sites: [], kinds: [{ name: 'incident', label: 'Incident', fields: [status] }] });
+  client.setQueryData(keys.meta, { sites: [], kinds: [{ name: 'incident', label: 'Incident', fields }] });
+  client.setQueryData(keys.me, { may: {} });
   render(
     <MantineProvider env="test">
       <QueryClientProvider client={client}>
         <KindsContext value={kinds}>
-          <TableLayout importId="1" table={{ ...table, ...part }} correct={correct} reread={reread} />
+          <ImportProgress id="j" startOver={vi.fn()} />
         </KindsContext>
       </QueryClientProvider>
     </MantineProvider>,
   );
-  return { correct, reread, user: userEvent.setup() };
+  const user = userEvent.setup();
+  const choose = async (name: string | RegExp, option: string | RegExp) => {
+    await user.click(screen.getByRole('combobox', { name }));
+    await user.click(screen.getByRole('option', { name: option }));
+  };
+  const expectSent = (...requests: unknown[]) =>
+    waitFor(() => {
+      expect(sent).toEqual(requests);
+    });
+  return { user, choose, expectSent, run: await screen.findByRole('button', { name: /^(Import now|Confirm and)/ }) };
 }
 
-it('asks for an uncertain kind, likely kinds first, and checks again with the answer', async () => {
-  const { correct, user } = renderLayout({
-    kind: 'request',
-    words: [],
-    questions: [
-      { about: 'kind', answer: 'request', choices: [{ key: 'request', sample: 'Titel' }] },
-      { about: 'columns', answer: 'unconfirmed', choices: [] },
-    ],
-  });
-  expect(screen.getByRole('button', { name: 'Confirm columns' })).toBeEnabled();
-  await user.click(screen.getByRole('combobox', { name: /Which record type/ }));
-  const options = screen.getAllByRole('option');
-  expect(options.map((option) => option.textContent)).toEqual([
-    expect.stringMatching(/^Request/),
-    expect.stringMatching(/^Incident/),
-  ]);
-  await user.click(screen.getByRole('option', { name: /^Incident/ }));
-  expect(correct).toHaveBeenCalledWith({ kind: 'incident' });
-});
-
-it('reads another sheet as soon as it is chosen', async () => {
-  const choices = ['Open', 'Archive'].map((key) => ({ key, sample: '' }));
-  const { reread, user } = renderLayout({ questions: [{ about: 'sheet', answer: 'Open', choices }] });
-  await choose(user, /Which worksheet/, 'Archive');
-  expect(reread).toHaveBeenCalledWith('sheet', 'Archive');
-});
-
-async function choose(user: ReturnType<typeof userEvent.setup>, name: string | RegExp, option: string | RegExp) {
-  await user.click(screen.getByRole('combobox', { name }));
-  await user.click(screen.getByRole('option', { name: option }));
-  await waitFor(() => {
-    expect(screen.getAllByRole('region')[0]).toHaveAttribute('aria-busy', 'false');
-  });
-}
-
-it('does not allow checking again until every question is answered', async () => {
-  const { correct, user } = renderLayout();
-  const check = screen.getByRole('button', { name: 'Check again' });
-  await choose(user, 'Bemerkung: Target field', 'Description');
-  expect(check).toBeDisabled();
-  await choose(user, /Date format/, /4 March 2026/);
-  await user.click(check);
-  expect(correct).toHaveBeenCalledWith({
-    columns: { Bemerkung: 'description' },
-    words: {},
-    answers: { dates: 'month-first' },
-  });
-});
-
-it('shows sample values for each column and sends the corrected value and key mappings', async () => {
-  const { correct, user } = renderLayout({ questions: [] });
+it('imports a table without open questions with one click', async () => {
+  const { user, run, expectSent } = await renderImport(jobWith({}));
   expect(screen.getByRole('row', { name: /Titel.*Scanner klemmt/ })).toBeVisible();
-  expect(screen.getByRole('combobox', { name: 'Nr: Target field' })).toHaveValue('Number in the previous system');
-  await choose(user, 'geparkt: Target value', 'On hold');
-  await choose(user, 'Nr: Target field', 'Do not import');
-  await user.click(screen.getByRole('button', { name: 'Check again' }));
-  expect(correct).toHaveBeenCalledWith({
-    columns: { Nr: '' },
-    words: { status: { geparkt: 'on_hold' } },
-    answers: {},
-    key: '',
-  });
+  await user.click(run);
+  await expectSent('run');
 });
 
-it("maps an unknown ticket type to the table's kind unless the user chooses another", async () => {
-  const { correct, user } = renderLayout({
-    questions: [],
-    words: [{ field: 'ticket_kind', word: 'Question', known: false, count: 2 }],
-  });
-  const kind = screen.getByRole('combobox', { name: 'Question: Target value' });
-  expect(kind).toHaveAttribute('placeholder', 'Incident');
-  await choose(user, 'Question: Target value', 'Request');
-  await user.click(screen.getByRole('button', { name: 'Check again' }));
-  expect(correct).toHaveBeenCalledWith({ columns: {}, words: { ticket_kind: { Question: 'request' } }, answers: {} });
+const doubtful = jobWith({
+  columns: [...table.columns, { name: 'Frist', field: 'title', doubt: 'guessed', samples: ['3'] }],
+  questions: [
+    { about: 'columns', suggested: 'suggested', choices: [] },
+    { about: 'unit', column: 'Frist', suggested: 'months', choices: [{ key: 'months', sample: '' }] },
+  ],
+});
+const confirmation = { answers: { columns: 'suggested', 'unit:Frist': 'months' } };
+
+it('lists the doubts first with their reasons, and confirms all suggestions before it imports', async () => {
+  const { user, run, expectSent } = await renderImport(doubtful, jobWith({}));
+  expect(screen.getAllByRole('rowheader')[0]).toHaveTextContent('Frist');
+  expect(screen.getByRole('combobox', { name: 'Frist: Target field' })).toHaveAccessibleDescription(/partly/);
+  expect(screen.getByRole('combobox', { name: 'Frist: Unit' })).toHaveValue('Months');
+  await user.click(run);
+  await expectSent(confirmation, 'run');
 });
 
-it('asks about all doubtful columns at once, and confirms the preselected and corrected fields', async () => {
-  const { correct, user } = renderLayout({
-    columns: [
-      { name: 'Titel', field: 'title', samples: ['Scanner klemmt'] },
-      { name: 'Text 1', doubt: 'unrecognised', field: 'description', samples: ['Seit Montag'] },
-      { name: 'Text 2', doubt: 'ambiguous', field: 'title', samples: ['bezahlt'] },
-    ],
-    words: [],
-    questions: [{ about: 'columns', answer: 'unconfirmed', choices: [] }],
-  });
-  const question = screen.getByRole('table', { name: 'Which fields do these columns hold?' });
-  expect(question).toHaveTextContent(/Text 1.*Guessed.*Seit Montag.*Text 2.*several meanings.*bezahlt/);
-  expect(question).not.toHaveTextContent('Scanner klemmt');
-  expect(screen.getByRole('combobox', { name: 'Text 1: Target field' })).toHaveValue('Description');
-  await choose(user, 'Text 2: Target field', 'Do not import');
-  await user.click(screen.getByRole('button', { name: 'Confirm columns' }));
-  expect(correct).toHaveBeenCalledWith({
-    columns: { 'Text 2': '' },
-    words: {},
-    answers: { columns: 'confirmed' },
-  });
+it('does not import if the confirmation raises another question', async () => {
+  const { user, run, expectSent } = await renderImport(doubtful, jobWith({ questions: [dates] }));
+  await user.click(run);
+  await screen.findByText('Answer first: Date order');
+  await expectSent(confirmation);
 });
 
-it('preselects the suggested values, and has nothing to check once they are declined', async () => {
-  const choices = ['suggested', 'unmapped'].map((key) => ({ key, sample: '' }));
-  const { user } = renderLayout({ questions: [{ about: 'values', answer: 'unmapped', choices }] });
-  expect(screen.getByRole('button', { name: 'Check again' })).toBeEnabled();
-  await choose(user, /Some values are unknown/, /^No, leave them out/);
-  expect(screen.getByRole('button', { name: 'Check again' })).toBeDisabled();
-});
-
-it('names the value that the user has mapped instead of the suggested one', async () => {
-  const choices = ['suggested', 'unmapped'].map((key) => ({ key, sample: '' }));
-  const { user } = renderLayout({
-    words: [{ field: 'status', word: 'geparkt', known: false, count: 3, suggested: 'new' }],
-    questions: [{ about: 'values', answer: 'unmapped', choices }],
-  });
-  expect(screen.getByText('geparkt → New')).toBeVisible();
-  await choose(user, /^geparkt:/, 'On hold');
-  expect(screen.getByText('geparkt → On hold')).toBeVisible();
-});
-
-it('asks what a corrected column leaves open before the columns are confirmed', async () => {
-  const { correct, user } = renderLayout(
-    { questions: [{ about: 'columns', answer: 'unconfirmed', choices: [] }] },
-    { questions: table.questions },
-  );
-  await choose(user, 'Bemerkung: Target field', 'Description');
-  expect(screen.getByRole('button', { name: 'Confirm columns' })).toBeDisabled();
-  await choose(user, /Date format/, /4 March 2026/);
-  await user.click(screen.getByRole('button', { name: 'Confirm columns' }));
-  expect(correct).toHaveBeenCalledExactlyOnceWith({
-    columns: { Bemerkung: 'description' },
-    words: {},
-    answers: { dates: 'month-first', columns: 'confirmed' },
-  });
-});
-
-it('shows what the answers would import before they are confirmed', async () => {
-  const { correct, user } = renderLayout({ questions: [{ about: 'columns', answer: 'unconfirmed', choices: [] }] });
+it('waits for an answer that has no suggestion, and then shows the records and keeps the focus', async () => {
+  const answered = jobWith({ questions: [{ ...dates, answer: 'day-first' }] });
+  const { choose, run, expectSent } = await renderImport(jobWith({ questions: [dates] }), answered);
+  expect(run).toBeDisabled();
+  expect(run).toHaveAccessibleDescription('Answer first: Date order');
+  expect(screen.queryByRole('cell', { name: '17' })).toBeNull();
+  await choose('Date order', /3 April/);
   expect(await screen.findByRole('cell', { name: '17' })).toBeVisible();
-  await user.click(screen.getByRole('combobox', { name: 'Bemerkung: Target field' }));
-  await user.click(screen.getByRole('option', { name: 'Description' }));
-  expect(await screen.findByRole('cell', { name: '41' })).toBeVisible();
-  expect(correct).not.toHaveBeenCalled();
+  await expectSent({ answers: { dates: 'day-first' } });
+  expect(screen.getByRole('combobox', { name: 'Date order' })).toHaveFocus();
+  expect(run).toBeEnabled();
+});
+
+it('maps unknown and recognised values of a flag, the key column and the record type', async () => {
+  const words = [
+    { field: 'major', word: 'x', key: 'yes', known: true, count: 2 },
+    { field: 'major', word: 'evtl.', known: false, count: 1 },
+  ];
+  const { user, choose, expectSent } = await renderImport(jobWith({ words }));
+  await choose('evtl. (1 row)', 'Yes');
+  await user.click(screen.getByRole('button', { name: '1 recognised value' }));
+  await choose('x (2 rows)', 'No');
+  await choose('Nr: Target field', 'Do not import');
+  await choose('Import as', /^Request/);
+  await expectSent(
+    { words: { major: { 'evtl.': 'yes' } } },
+    { words: { major: { x: 'no' } } },
+    { columns: { Nr: '' }, key: '', answers: { columns: '', values: '' } },
+    { kind: 'request' },
+  );
+});
+
+it('keeps an invalid entry with its error through other corrections, until it is discarded', async () => {
+  const questions: ImportQuestion[] = [{ about: 'zone', answer: 'UTC', choices: [] }];
+  const problem = { type: 'about:blank', title: 'Invalid', status: 422, code: 'invalid', detail: 'No such zone.' };
+  const checked = jobWith({ questions });
+  const { user, choose, run } = await renderImport(checked, { ...checked, state: 'failed', problem }, checked);
+  const zone = screen.getByRole('combobox', { name: 'Time zone of the file' });
+  await user.clear(zone);
+  await user.type(zone, 'Mars{Enter}');
+  expect(await screen.findByRole('alert')).toHaveTextContent('No such zone.');
+  await choose('Groß: Target field', 'Do not import');
+  await screen.findByText('Correct the error first.');
+  expect(zone).toHaveValue('Mars');
+  expect(zone).toHaveAccessibleDescription('No such zone.');
+  expect(run).toBeDisabled();
+  await user.click(screen.getByRole('button', { name: 'Discard invalid entry' }));
+  await waitFor(() => {
+    expect(run).toBeEnabled();
+  });
+  expect(zone).toHaveValue('UTC');
+});
+
+it('declines a saved mapping, and loads one from a file', async () => {
+  const { user, expectSent } = await renderImport(jobWith({ saved: { name: 'Desk', state: 'used' } }));
+  expect(screen.getByRole('status')).toHaveTextContent('The site’s mapping “Desk” is in use.');
+  await user.click(screen.getByRole('button', { name: 'Ignore mapping' }));
+  await user.upload(screen.getByLabelText('Load mapping…'), new File(['kind: request'], 'mapping.yaml'));
+  await expectSent({ ignoreSaved: true }, { mapping: 'kind: request' });
 });
