@@ -134,6 +134,11 @@ func describeQuestion(question imports.ImportQuestion) i18n.Text {
 		return i18n.T("command.questionRenewal", "For how many months do the contracts renew?")
 	case "equal":
 		return i18n.T("command.questionEqual", "Are identical rows one record, or is each a record of its own?")
+	case "changed":
+		return i18n.T(
+			"command.questionChanged",
+			"Some rows have the number or title of an imported record, but differ from it. Do they update it, or are they added as new records?",
+		)
 	case "seats":
 		return i18n.T("command.questionSeats", "Are rows that differ only in their user the seats of one licence?")
 	case "cost":

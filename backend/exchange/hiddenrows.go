@@ -44,7 +44,7 @@ func mayCorrectHidden() i18n.Text {
 }
 
 // findHiddenRows finds the rows that would create readable copies of restricted records, because a correction has changed the ids that they
-// derive. Those that are known to be such a record go into t.corrections, and those that may be into t.mayBeHidden.
+// derive. Those that are known to be such a record go into t.hiddenIDs, and those that may be into t.mayBeHidden.
 func (t *Table) findHiddenRows(from io.ReadSeeker) error {
 	if t.options.Hidden == nil || t.snipe != nil && t.snipe.file.Content != snipeit.Assets || !t.hasField(record.FieldRestrictedTo) {
 		return nil
@@ -57,22 +57,21 @@ func (t *Table) findHiddenRows(from io.ReadSeeker) error {
 	if err != nil {
 		return err
 	}
-	if t.mayBeHidden = map[record.ID]bool{}; t.corrections == nil {
-		t.corrections = map[record.ID]record.ID{}
-	}
+	t.mayBeHidden, t.hiddenIDs = map[record.ID]bool{}, map[record.ID]record.ID{}
 	byNumber := map[string]record.ID{}
 	for _, row := range rows {
 		byNumber[row.number] = row.id
 	}
 	var missing []HiddenRecord
+	updates := t.Mapping.Changed == changedUpdate
 	for _, h := range hidden {
 		isListed := h.IsFromSameFile || slices.ContainsFunc(h.Neighbours, func(id record.ID) bool { return found[lineageOf(id)] })
 		id, isRow := byNumber[h.Number]
-		if isRow = isRow && h.Number != ""; !isRow && !found[lineageOf(h.ID)] && (isListed || t.isRevision) && !h.Created.IsZero() {
+		if isRow = isRow && h.Number != ""; !isRow && !found[lineageOf(h.ID)] && (isListed || updates) && !h.Created.IsZero() {
 			id, isRow = t.redatedRow(rows, h)
 		}
 		if isRow {
-			t.corrections[id], found[lineageOf(h.ID)] = h.ID, true
+			t.hiddenIDs[id], found[lineageOf(h.ID)] = h.ID, true
 		} else if isListed {
 			missing = append(missing, h)
 		}

@@ -10,11 +10,11 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// warnOfWeakMatch warns if nothing but its name leads a row to an existing record from which it differs, or if a new record may be the
-// correction of an existing one. existing is nil for a new record.
+// warnOfWeakMatch warns if nothing but its name leads a row to an existing record from which it differs, or if a new person may be an
+// existing one. existing is nil for a new record.
 func (t *Table) warnOfWeakMatch(item *Item, cells []string, existing *record.State) {
 	column := max(0, slices.Index(t.targets, t.kind.Title))
-	if _, hasNamesake := t.corrections[item.Record]; existing == nil && (hasNamesake || t.resemblesPerson(item.Title, cells)) {
+	if existing == nil && t.resemblesPerson(item.Title, cells) {
 		t.warn(WarnNamesake, column, item.Title)
 	} else if existing != nil && !t.isIdentified(cells, existing) && t.hasOtherValues(item, cells, existing) {
 		t.warn(WarnNameOnly, column, item.Title)
@@ -70,10 +70,10 @@ func (t *Table) isIdentified(cells []string, existing *record.State) bool {
 		who := t.personOfRow(cells)
 		return len(t.directory.matchIdentifiers(who)) > 0 ||
 			who.hasEmployeeNumberOf(DirectoryEntry{employeeNumber: existing.Text(identity.FieldEmployeeNumber)})
-	case isKnownByName(t.kind), isHoldfastNumber(t.kind, t.sourceNumber(cells)):
+	case isKnownByName(t.kind), isHoldfastNumber(t.kind, t.sourceNumber(cells)), t.comparesRows():
 		return true
 	case t.identityKey(cells) == "":
-		return t.sourceNumber(cells) != "" || existing.ID == t.contentID(cells)
+		return t.sourceNumber(cells) != "" || existing.ID == t.deriveID("row:"+t.defaultKind.Name, t.contentKey(cells))
 	}
 	return slices.ContainsFunc(t.identifying, func(field record.Definition) bool {
 		return t.identifierIn(field, cells) != "" && !t.isPlaceholder(field, existing.Text(field.Name))

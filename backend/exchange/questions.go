@@ -64,7 +64,7 @@ var fixedAnswers = map[string][]string{
 	"edited": {"keep", "replace"}, "cost": {"total", "seat"}, questionAmounts: {commaThousands, commaDecimals},
 	QuestionValues: {answerSuggested, valuesUnmapped}, QuestionColumns: {answerSuggested, "confirmed"}, questionScale: vocabulary.Scales,
 	questionUnreadable: {unreadableRejects, unreadableAsText}, questionEqualRows: {equalRowsAreEach, equalRowsAreOne},
-	questionSeats: {seatsTogether, seatsApart},
+	questionSeats: {seatsTogether, seatsApart}, questionChanged: {changedUpdate, changedAdd},
 }
 
 // checkAnswers returns an error for an answer that means nothing, which must not pass for the default.

@@ -26,29 +26,49 @@ func (t *Table) assignID(item *Item, cells []string) (existing *record.State, er
 	if err != nil {
 		return nil, err
 	}
+	if id, _ := t.earlierRecordOf(item.Title, cells); id != (record.ID{}) {
+		return t.adoptID(item, cells, id)
+	}
 	if shared, isSettled, err := t.assignShareID(item, cells); isSettled {
 		return shared, err
 	}
-	if existing != nil {
+	switch id, number := t.hiddenIDs[item.Record], t.sourceNumber(cells); {
+	case existing != nil:
 		return existing, nil
-	}
-	if id := t.corrections[item.Record]; id != (record.ID{}) {
+	case id != record.ID{}:
 		existing, err = t.views.View(id)
-	} else if number := t.sourceNumber(cells); ticket.IsTicket(t.kind.Name) && len(t.directory.imported.byNumber[number]) > 0 {
+	case ticket.IsTicket(t.kind.Name) && len(t.directory.imported.byNumber[number]) > 0:
 		existing, err = t.matchTicket(t.ticketOfRow(cells))
-		if existing == nil && err == nil {
-			existing, err = t.findRetitled(item.Title, cells)
-		}
 	}
 	if existing != nil && err == nil {
 		existing, err = t.viewReplaced(existing.ID)
 	}
 	if existing != nil {
 		item.Record = existing.ID
-	} else if err == nil {
-		return t.adoptUndoneID(item, cells)
 	}
 	return existing, err
+}
+
+// adoptID gives an item the id of an earlier record, and returns that unless it is undone.
+func (t *Table) adoptID(item *Item, cells []string, id record.ID) (*record.State, error) {
+	isDerived := lineageOf(id) == lineageOf(item.Record)
+	existing, err := t.viewReplaced(id)
+	if item.Record = id; existing == nil {
+		return nil, err
+	}
+	t.repeatSharedKeyWarning(cells, existing)
+	if created, _ := t.creationOfRow(cells); !isDerived && created != "" && created != creationKey(existing) {
+		t.warnOfPart(partCreatedOnce, max(0, slices.Index(t.targets, vocabulary.CreatedAt)), t.creationCell(cells))
+	}
+	return existing, err
+}
+
+// contentKey returns what a row without a number or a unique value derives its id from.
+func (t *Table) contentKey(cells []string) string {
+	if t.copy > 0 {
+		return strings.Join(cells, "\x1f") + "\x1e" + strconv.Itoa(t.copy)
+	}
+	return strings.Join(cells, "\x1f")
 }
 
 func (t *Table) ticketOfRow(cells []string) ticketMention {
@@ -63,15 +83,12 @@ func (t *Table) deriveRowID(item *Item, cells []string) (existing *record.State,
 	if key := t.identityKey(cells); key != "" {
 		return t.lookUp(item, key)
 	}
-	key := strings.Join(cells, "\x1f")
 	number := t.sourceNumber(cells)
-	if number != "" {
-		key = number
-	} else if t.copy > 0 {
-		key += "\x1e" + strconv.Itoa(t.copy)
+	if number == "" {
+		return t.lookUp(item, t.contentKey(cells))
 	}
-	existing, err = t.lookUp(item, key)
-	if existing != nil && number != "" && !isDigits(number) && existing.Text(t.kind.Title) != item.Title {
+	existing, err = t.lookUp(item, number)
+	if existing != nil && !isDigits(number) && existing.Text(t.kind.Title) != item.Title {
 		if wanted := t.ticketOfRow(cells); wanted.isUnrelatedTo(existing) {
 			return t.lookUp(item, wanted.datedKey())
 		}
@@ -89,14 +106,21 @@ func (t *Table) deriveRowID(item *Item, cells []string) (existing *record.State,
 		created, isDay = minuteKey(at), at.Equal(startOfDay(at))
 	}
 	existing, err = t.lookUp(item, number+"\x1f"+created)
-	if err != nil || existing == nil || !isDay || shareWord(existing.Shown(t.kind.Title).AsText(), item.Title) {
+	if err != nil || existing == nil || !isDay || existing.Text(t.kind.Title) == item.Title {
 		return existing, err
 	}
-	text := t.cellOf(cells, trait.FieldDescription)
-	if !isBlank(text) && sameText(existing.Shown(trait.FieldDescription), record.Text(text)) {
-		return existing, nil // Somebody has renamed it.
+	other := *item // Two different lists may have been started on the same day.
+	found, err := t.lookUp(&other, number+"\x1f"+created+"\x1f"+item.Title)
+	isOthers := found != nil || t.belongsToNoRow(existing.ID)
+	if !isOthers && err == nil && !t.comparesRows() && !existing.IsPlaceholder() {
+		var titles []string
+		titles, err = t.importedTitles(existing)
+		isOthers = !slices.Contains(titles, normaliseName(item.Title))
 	}
-	return t.lookUp(item, number+"\x1f"+created+"\x1f"+item.Title) // two different lists were started on the same day
+	if isOthers {
+		*item, existing = other, found
+	}
+	return existing, err
 }
 
 // markSeen remembers the row and reports whether an earlier row described the same record.
@@ -192,15 +216,6 @@ func (t *Table) lookUp(item *Item, key string) (*record.State, error) {
 // startOfDay returns midnight of a time's date, in that time's own zone.
 func startOfDay(at time.Time) time.Time {
 	return time.Date(at.Year(), at.Month(), at.Day(), 0, 0, 0, 0, at.Location())
-}
-
-// shareWord reports whether two titles have a word in common, so that one may be an edited form of the other. An empty first title
-// matches anything.
-func shareWord(a, b string) bool {
-	words := strings.Fields(vocabulary.Normalise(a))
-	return len(words) == 0 || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(b)), func(word string) bool {
-		return slices.Contains(words, word)
-	})
 }
 
 // findExisting returns the existing record that a row matches by number, unique value or name, indexing the kind's records if necessary.

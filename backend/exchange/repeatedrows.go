@@ -86,13 +86,13 @@ func (t *Table) warnOfRepeatedName(cells []string) {
 	}
 }
 
-// warnOfRepeatedNumber warns if a ticket has the plain number of an earlier one, from which only its date or title sets it apart.
-func (t *Table) warnOfRepeatedNumber(cells []string) {
+// warnOfRepeatedNumber warns if a new ticket has the plain number of an earlier row, from which only its date or title sets it apart.
+func (t *Table) warnOfRepeatedNumber(cells []string, existing *record.State) {
 	number := t.sourceNumber(cells)
 	if !t.kind.Has(trait.HasWorkflow) || !t.kind.Has(trait.Imported) || !isDigits(number) {
 		return
 	}
-	if key := (nameKey{trait.FieldSourceNumber, number}); t.taken[key] {
+	if key := (nameKey{trait.FieldSourceNumber, number}); t.taken[key] && existing == nil {
 		t.warn(WarnSharedKey, t.keyColumn, cells[t.keyColumn])
 	} else {
 		t.taken[key] = true

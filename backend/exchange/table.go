@@ -89,15 +89,14 @@ type Table struct {
 
 	contacts map[record.ID]bool // cache of isSuppliersContact
 
-	corrections  map[record.ID]record.ID // see findCorrections
+	recordsByRow map[string]record.ID    // by comparisonKey, with the zero id for a rejected row; see findEarlierRecords
+	hiddenIDs    map[record.ID]record.ID // see findHiddenRows
 	mayBeHidden  map[record.ID]bool      // see findHiddenRows
-	isRevision   bool                    // see revisesList
 	traitsByKey  map[nameKey]string      // see withdrawSharedKeys
 	labelColumns []int                   // see findLabelColumns
 
-	sharesNumbers  bool                 // see mayShareNumbers
-	shares         map[lineage]share    // see assignShareID
-	recordsByShare map[string]record.ID // by shareKey; see findShares
+	sharesNumbers bool              // see mayShareNumbers
+	shares        map[lineage]share // see assignShareID
 
 	referenced   map[int]int // for each column that cites other rows, the column of their keys
 	rowsByKey    map[rowKey]record.ID
@@ -208,21 +207,13 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 	if t.namesByLabel, err = t.listsNewAssets(); err != nil {
 		return t, err
 	}
-	firstRows := t.sample.ahead // The survey consumes them.
-	err = t.ensureSurvey(options.Survey)
-	if err != nil {
+	if err := t.ensureSurvey(options.Survey); err != nil {
 		return t, err
 	}
 	if t.Assumptions = t.listAssumptions(); !t.CanReadRows() {
 		return t, nil
 	}
-	if t.isRevision, err = t.revisesList(firstRows); err != nil {
-		return t, err
-	}
-	if err := t.findCorrections(from); err != nil {
-		return t, err
-	}
-	if err := t.findShares(from); err != nil {
+	if err := t.findEarlierRecords(from); err != nil {
 		return t, err
 	}
 	if err := t.findHiddenRows(from); err != nil {
@@ -419,7 +410,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 		return err
 	}
 	if problem.IsZero() {
-		problem = t.describeUnclearShare(title, row.Cells)
+		problem = t.describeUnclearRow(title, row.Cells)
 	}
 	if !problem.IsZero() {
 		t.reject(row.Line, problem)
@@ -460,8 +451,8 @@ func (t *Table) queueRow(row tabular.Row) error {
 	} else if t.mayBeHidden[item.Record] {
 		skip = mayCorrectHidden()
 	}
-	if skip.IsZero() && !t.isStoredShare(item.Record) {
-		t.warnOfRepeatedNumber(row.Cells)
+	if skip.IsZero() {
+		t.warnOfRepeatedNumber(row.Cells, existing)
 	}
 	if isKnownByName(t.kind) && existing != nil || t.isListedByName() && !skip.IsZero() {
 		problem = i18n.Text{} // an ambiguous name does not matter, because this row has been imported before

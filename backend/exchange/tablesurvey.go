@@ -125,7 +125,7 @@ func (t *Table) scanRows() error {
 			s.collectSeat(row)
 			t.collectInstallation(row.Cells)
 			s.collectVersion(row)
-			s.countNumber(row.Cells)
+			t.countNumber(row.Cells)
 			s.collectRepetition(row)
 		}
 		if t.Rows++; t.options.OnScanned != nil {

@@ -1,28 +1,35 @@
 package exchange
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/migration"
 	"holdfast/backend/itsm/ticket"
 )
 
 // importedRecords indexes what earlier imports have brought, whatever their source.
 type importedRecords struct {
-	byNumber   map[string][]record.ID // by their number in the source
-	unnumbered map[string][]record.ID // the active ones without such a number, by kind
+	byNumber    map[string][]record.ID // by their number in the source
+	unnumbered  map[string][]record.ID // the active ones without such a number, by kind
+	byFormerKey map[string][]record.ID // see formerKeys
 }
 
 func newImportedRecords() importedRecords {
-	return importedRecords{map[string][]record.ID{}, map[string][]record.ID{}}
+	return importedRecords{map[string][]record.ID{}, map[string][]record.ID{}, map[string][]record.ID{}}
 }
 
 func (i importedRecords) note(state *record.State) {
 	number := state.Text(trait.FieldSourceNumber)
 	if number == "" && ticket.IsTicket(state.Kind) {
 		number = migration.ProvenanceOf(state).Number
+	}
+	for _, key := range formerKeys(state) {
+		i.byFormerKey[key] = append(i.byFormerKey[key], state.ID)
 	}
 	if number != "" {
 		i.byNumber[number] = append(i.byNumber[number], state.ID)
@@ -105,6 +112,15 @@ func (t ticketMention) isUnrelatedTo(state *record.State) bool {
 	return state != nil && ticket.IsTicket(state.Kind) && !state.Archived && state.Created.On != 0 && !t.created.IsZero() &&
 		t.title != "" && state.Created.On.Time().Sub(t.created).Abs() > maxZoneDifference &&
 		!migration.IsEditedHere(state, trait.FieldTitle) && !shareWord(state.Text(trait.FieldTitle), t.title)
+}
+
+// shareWord reports whether two titles have a word in common, so that one may be an edited form of the other. An empty first title
+// matches anything.
+func shareWord(a, b string) bool {
+	words := strings.Fields(vocabulary.Normalise(a))
+	return len(words) == 0 || slices.ContainsFunc(strings.Fields(vocabulary.Normalise(b)), func(word string) bool {
+		return slices.Contains(words, word)
+	})
 }
 
 // datedKey derives the id of a ticket whose number is not unique.

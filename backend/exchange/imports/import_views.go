@@ -79,7 +79,7 @@ type ImportValueMapping struct {
 
 // ImportQuestion is something about a table that the user can decide.
 type ImportQuestion struct {
-	About     string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive,kind,edited,cost,keys,item,dollar,yen,krone,rupee,amounts,values,headings,scale,columns,unreadable,equal,seats,ratings,status,renewal,title,unit,currency"`
+	About     string         `json:"about" enum:"encoding,separator,sheet,dates,zone,commas,inactive,kind,edited,cost,keys,item,dollar,yen,krone,rupee,amounts,values,headings,scale,columns,unreadable,equal,changed,seats,ratings,status,renewal,title,unit,currency"`
 	Column    string         `json:"column,omitempty" doc:"the column that the question is about; its answer then has the key about:column"`
 	Answer    string         `json:"answer,omitempty" doc:"if absent, the question is open, and the import cannot be run"`
 	Suggested string         `json:"suggested,omitempty" doc:"of an open question: the answer that the plan and the mapping show"`

@@ -111,9 +111,10 @@ func (m *savedMappings) find(headings []string) savedMapping {
 }
 
 // forNextFile returns a mapping without what is decided anew for each file: where and how it holds its table, the record that it is about,
-// and what becomes of manual edits and of unknown values.
+// and what becomes of manual edits, unknown values and changed rows.
 func forNextFile(mapping exchange.TableMapping) exchange.TableMapping {
 	mapping.Encoding, mapping.Separator, mapping.Sheet, mapping.Item, mapping.Edited, mapping.Values = "", "", "", "", "", ""
+	mapping.Changed = ""
 	if mapping.HeaderLine() != 0 {
 		mapping.Headings = ""
 	}

@@ -11691,7 +11691,7 @@ export interface components {
         };
         ImportQuestion: {
             /** @enum {string} */
-            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited" | "cost" | "keys" | "item" | "dollar" | "yen" | "krone" | "rupee" | "amounts" | "values" | "headings" | "scale" | "columns" | "unreadable" | "equal" | "seats" | "ratings" | "status" | "renewal" | "title" | "unit" | "currency";
+            about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited" | "cost" | "keys" | "item" | "dollar" | "yen" | "krone" | "rupee" | "amounts" | "values" | "headings" | "scale" | "columns" | "unreadable" | "equal" | "changed" | "seats" | "ratings" | "status" | "renewal" | "title" | "unit" | "currency";
             /** @description if absent, the question is open, and the import cannot be run */
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][];

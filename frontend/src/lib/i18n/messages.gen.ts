@@ -2907,6 +2907,7 @@ export interface Messages {
       seats: string;
       status: string;
       renewal: string;
+      changed: string;
       equal: string;
       unreadable: string;
       headings: string;
@@ -3020,6 +3021,8 @@ export interface Messages {
       total: string;
       seat: string;
       omit: string;
+      update: string;
+      add: string;
       each: string;
       one: string;
       together: string;
