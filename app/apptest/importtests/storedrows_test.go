@@ -24,12 +24,3 @@ func TestAWrappedTitleGetsNoComma(t *testing.T) {
 	importSettled(t, p, "incident", "Subject,Priority\n\"SAP appears to be\ndown\",High\n")
 	activeTitled(t, p, "SAP appears to be down")
 }
-
-func TestACorrectedRowFindsItsRenamedTicketByTheDescription(t *testing.T) {
-	p := apptest.New(t)
-	importSettled(t, p, "incident", "ID,Title,Description,Created\n2,Error in X,It fails to start,2023-03-02\n")
-	plan := importSettled(t, p, "incident", "ID,Title,Description,Created\n2,Crash,It fails to start,2023-03-02\n").Plan
-	if plan.Create["incident"] > 0 {
-		t.Errorf("the corrected row creates %v", plan.Create)
-	}
-}

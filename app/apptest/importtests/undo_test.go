@@ -404,14 +404,14 @@ func TestUndoCountsRecordsThatHaveBecomeRestricted(t *testing.T) {
 func TestCorrectedRowsWithoutNumbersUpdateTheirRecords(t *testing.T) {
 	p := apptest.New(t)
 	const unchanged = "Title,Requester,Description,Location\nNo sound,Ida Berg,Since Monday,Lyon\n"
-	importSettled(t, p, "incident", unchanged+"Printer jams,Bo Chen,Tray 2,Lyno\nVPN dorps,Eva Roth,At home,Lyon\n")
+	importSettled(t, p, "incident", unchanged+"Printer jams,Bo Chen,Tray 2,Lyno\nVPN drops,Eva Roth,At hmoe,Lyon\n")
 	p.Rename(t, activeTitled(t, p, "Printer jams").ID, "Mine")
 	corrected := unchanged + "VPN drops,Eva Roth,At home,Lyon\nPrinter jams,Bo Chen,Tray 2,Lyon\nNo sound,Bo Chen,Since Monday,Lyon\n"
-	if got := importSettled(t, p, "incident", corrected).Result; got.Create["incident"] != 1 || got.Change != 2 {
+	if got := p.RunImport(t, planChanged(t, p, corrected, "update").ID).Result; got.Create["incident"] != 1 || got.Change != 2 {
 		t.Errorf("the corrected file did %+v", got)
 	}
-	if activeTitled(t, p, "VPN drops"); activeTitled(t, p, "Mine").Text("location") != "Lyon" {
-		t.Error("the location was not corrected")
+	if activeTitled(t, p, "VPN drops").Text("description") != "At home" || activeTitled(t, p, "Mine").Text("location") != "Lyon" {
+		t.Error("the description or the location was not corrected")
 	}
 	if got := importSettled(t, p, "incident", corrected).Plan; len(got.Create)+got.Change > 0 {
 		t.Errorf("a repetition did %+v", got)

@@ -2,6 +2,7 @@ package importtests_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,71 +59,68 @@ func TestImportShowsDateDifferencesInTheSiteZone(t *testing.T) {
 	}
 }
 
-func TestACorrectedTitleUpdatesItsNumberedTicket(t *testing.T) {
-	p := apptest.New(t)
-	const list = "id,title,priority\n1,Login fails,High\n2,Slow disk,Low\n3,Gateway timeout"
-	p.ImportDetected(t, list+",Low")
-	for _, changes := range []int{1, 0} {
-		if plan := p.ImportDetected(t, list+"s,Low").Plan; plan.Change != changes || len(plan.Create) > 0 {
-			t.Errorf("the corrected list would do %+v", plan)
-		}
+// planChanged returns the dry run of a file with an answer about its changed rows. It fails unless the file raises that question.
+func planChanged(t *testing.T, p *apptest.App, file, answer string) imports.Import {
+	t.Helper()
+	planned := p.PlanImport(t, file)
+	if !slices.ContainsFunc(planned.Table.Questions, func(q imports.ImportQuestion) bool { return q.About == "changed" && q.Answer == "" }) {
+		t.Fatalf("nobody is asked about the changed rows of %q: %+v", file, planned.Plan)
 	}
-	other := p.ImportDetected(t, "id,title,priority\n1,Paper jam,Low\n3,Gateway is down,Low").Plan
-	if other.Create["incident"] != 2 || len(other.Warnings) != 1 {
-		t.Errorf("another list would do %+v", other)
+	if err := p.Imports().Run(t.Context(), planned.ID); err == nil {
+		t.Fatal("the import runs without an answer")
+	}
+	return p.ConfirmImport(t, p.ReplanImport(t, planned.ID, imports.ImportCorrections{Answers: map[string]string{"changed": answer}}))
+}
+
+func TestACorrectedTitleUpdatesItsNumberedRecord(t *testing.T) {
+	for _, kind := range []string{"incident", "problem", "risk"} {
+		t.Run(kind, func(t *testing.T) {
+			p := apptest.New(t)
+			list := kind + " ID,Title,Description\n1,Login fails,Often\n2,Slow disk,Always\n3,Gateway timeout"
+			importSettled(t, p, kind, list+",Once")
+			p.Rename(t, activeTitled(t, p, "Slow disk").ID, "Mine")
+			corrected := strings.Replace(list, "Always", "Daily", 1) + "s,Once"
+			if done := p.RunImport(t, planChanged(t, p, corrected, "update").ID).Result; done.Change != 2 || len(done.Create) > 0 {
+				t.Errorf("the corrected list did %+v", done)
+			}
+			activeTitled(t, p, "Gateway timeouts")
+			activeTitled(t, p, "Mine")
+			if again := p.PlanImport(t, corrected); len(again.Plan.Create)+again.Plan.Change > 0 {
+				t.Errorf("a repetition would do %+v", again.Plan)
+			}
+			other := planChanged(t, p, kind+" ID,Title,Description\n1,Paper jam,Tray 2\n3,Gateway is down,Now", "add").Plan
+			if other.Create[kind] != 2 || other.Change > 0 {
+				t.Errorf("another list would do %+v", other)
+			}
+		})
 	}
 }
 
-func TestCorrectedDatesMakeNoSecondTickets(t *testing.T) {
-	p := apptest.New(t)
-	list := func(day string, titles ...string) string {
-		text := "Ticket ID,Subject,Description,Created\n"
-		for i, title := range titles {
-			text += fmt.Sprintf("%d,%s,Reported at desk %d,2026-%s 1%d:15\n", i+1, title, i, day, i)
-		}
-		return text
-	}
-	p.ImportDetected(t, list("03-04", "Backup failed", "VPN drops", "xxx"))
-	plan := p.PlanImport(t, list("04-03", "Backup failed", "VPN drops", "Printer jam")).Plan
-	if plan.Change != 1 || len(plan.Create) > 0 || !strings.Contains(fmt.Sprint(plan.Warnings), "keeps its creation time") {
-		t.Errorf("the corrected list would do %+v", plan)
-	}
-	otherMonths := [][]string{{"Backup failed"}, {"Backup failed", "Disk full", "No toner"}, {"Backup failed", "VPN drops", "xxx"}}
-	for _, titles := range otherMonths {
-		if plan := p.PlanImport(t, list("04-04", titles...)).Plan; plan.Create["incident"] != len(titles) ||
-			!strings.Contains(fmt.Sprint(plan.Warnings), "namesake") {
-			t.Errorf("another month's list would do %+v", plan)
-		}
-	}
-}
-
-func TestAListWhoseTitlesAndDatesWereMostlyCorrectedIsTheSameList(t *testing.T) {
+func TestAListWhoseTitlesAndDatesWereCorrectedKeepsItsTickets(t *testing.T) {
 	const headings = "ID,Title,Requester,Created\n"
 	const first = headings + "101,Pritner jams,Al Roy,2026-03-04\n102,Mailbox full,Bo Holt,2026-03-05\n103,tbd,Ed Wu,2026-03-06\n"
 	const second = headings + "101,Printer jams,Al Roy,2026-04-03\n102,Mailbox is full,Bo Holt,2026-05-03\n103,No boot,Ed Wu,2026-06-03\n"
 	p := apptest.New(t)
 	id := importSettled(t, p, "incident", first).ID
-	if plan := p.PlanImport(t, second).Plan; plan.Change != 3 || len(plan.Create) > 0 {
+	plan := planChanged(t, p, second, "update").Plan
+	if plan.Change != 3 || len(plan.Create) > 0 || !strings.Contains(fmt.Sprint(plan.Warnings), "keeps its creation time") {
 		t.Errorf("the corrected list would do %+v", plan)
 	}
-	branch := importSettled(t, p, "incident", headings+"101,Printer dark,Di Eck,2026-06-04\n102,No tone,Di Eck,2026-06-05\n").ID
-	if plan := p.PlanImport(t, second).Plan; plan.Change != 3 || len(plan.Create) > 0 {
-		t.Errorf("beside another list, the corrected one would do %+v", plan)
-	}
-	expectUndo(t, p, branch, "map[incident:2 person:1] 0 []")
 	undone := activeTitled(t, p, "tbd").ID
 	expectUndo(t, p, id, "map[incident:3 person:3] 0 []")
-	if importSettled(t, p, "incident", second); activeTitled(t, p, "No boot").ID != desk.ReplacementID(undone) {
+	if p.RunImport(t, planChanged(t, p, second, "update").ID); activeTitled(t, p, "No boot").ID != desk.ReplacementID(undone) {
 		t.Error("the corrected row does not replace its undone ticket")
 	}
 }
 
-func TestBareTitlesFindTheirListAmongTwoWithTheSameNumbers(t *testing.T) {
+func TestARetitledRowWithoutAKeyIsAnnouncedAsNew(t *testing.T) {
 	p := apptest.New(t)
-	const list = "ID,Title,Created\n1,Printer jams,2026-03-14\n2,VPN drops,2026-03-15\n3,"
-	importSettled(t, p, "incident", list+"Payroll acess for Dana,2026-03-16")
-	importSettled(t, p, "incident", "ID,Title,Created\n1,No badge,2026-05-14\n2,Wifi slow,2026-05-15\n3,No tone for Ed,2026-05-16")
-	if plan := p.PlanImport(t, list+"Payroll access for Dana,2026-03-26").Plan; plan.Change != 1 || len(plan.Create) > 0 {
-		t.Errorf("the corrected list would do %+v", plan)
+	const list = "Subject,Priority\nNo sound,Low\nVPN dorps,High\n"
+	importSettled(t, p, "incident", list)
+	for file, isAnnounced := range map[string]bool{strings.Replace(list, "dorps", "drops", 1): true, list + "Jam,Low\n": false} {
+		planned := p.PlanImport(t, file)
+		if planned.Plan.Create["incident"] != 1 || strings.Contains(fmt.Sprint(planned.Table.Assumptions), "no key") != isAnnounced {
+			t.Errorf("%q would do %+v, and says %v", file, planned.Plan, planned.Table.Assumptions)
+		}
 	}
 }

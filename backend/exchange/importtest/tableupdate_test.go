@@ -202,18 +202,6 @@ func TestReimportKeepsLocalEdits(t *testing.T) {
 	}
 }
 
-func TestTwoListsThatBeganOnOneDayAreTwoLists(t *testing.T) {
-	l := newFakeSite(t)
-	l.importTable(t, "Nr;Titel;Datum\n1;Drucker;13.4.2026\n")
-	for table, fresh := range map[string]bool{
-		"Nr;Titel;Datum\n1;Scanner im Keller;13.4.2026\n": true, "Nr;Titel;Datum\n1;Drucker, 2. Stock;13.4.2026\n": false,
-	} {
-		if items := l.importTable(t, table); items[0].IsNew != fresh {
-			t.Errorf("%s is new: %v", items[0].Title, items[0].IsNew)
-		}
-	}
-}
-
 func at(t *testing.T, text string) time.Time {
 	t.Helper()
 	then, err := time.Parse("2006-01-02 15:04", text)
