@@ -3,7 +3,6 @@ package exchange
 import (
 	"cmp"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
@@ -56,12 +55,12 @@ func (g *rowGroup) mayCorrect(r *comparedRow, e *earlierRecord) bool {
 // comparison is one pass over a table that finds the records of earlier imports.
 type comparison struct {
 	*Table
-	groups     []*rowGroup
-	byName     map[nameKey]*rowGroup // by number and title, one of which is empty
-	copies     rowCounts
-	unnumbered map[string][]*earlierRecord // by title; nil until a row needs it
-	isTaken    map[lineage]bool            // the records that have a row
-	newRows    int                         // without a number
+	groups  []*rowGroup
+	byName  map[nameKey]*rowGroup // by number and title, one of which is empty
+	copies  rowCounts
+	byTitle map[string][]*earlierRecord // for the rows without a number; nil until one needs it
+	isTaken map[lineage]bool            // the records that have a row
+	newRows int                         // without a number
 	// hasKnownRows says that some row has certainly been imported, and hasOtherList that another list has used the same numbers.
 	hasKnownRows, hasOtherList bool
 }
@@ -141,7 +140,7 @@ func (c *comparison) collect(cells []string) error {
 		return nil
 	case number == "":
 		c.newRows++
-		if err := c.indexUnnumbered(); err != nil || c.unnumbered[normaliseName(item.Title)] == nil {
+		if err := c.indexTitles(); err != nil || c.byTitle[normaliseName(item.Title)] == nil {
 			return err
 		}
 	case existing != nil && existing.Text(c.kind.Title) == item.Title && c.rowsByNumber[number] == 1 &&
@@ -152,11 +151,11 @@ func (c *comparison) collect(cells []string) error {
 	return c.addToGroup(&item, number, cells)
 }
 
-func (c *comparison) indexUnnumbered() error {
-	if c.unnumbered != nil {
+func (c *comparison) indexTitles() error {
+	if c.byTitle != nil {
 		return nil
 	}
-	c.unnumbered = map[string][]*earlierRecord{}
+	c.byTitle = map[string][]*earlierRecord{}
 	for _, id := range c.importedUnder("") {
 		e, err := c.viewEarlier(id, false)
 		if err != nil {
@@ -164,7 +163,7 @@ func (c *comparison) indexUnnumbered() error {
 		}
 		if e != nil {
 			for _, title := range slices.Compact(slices.Sorted(slices.Values(e.titles))) {
-				c.unnumbered[title] = append(c.unnumbered[title], e)
+				c.byTitle[title] = append(c.byTitle[title], e)
 			}
 		}
 	}
@@ -222,7 +221,7 @@ func (t *Table) creationOfRow(cells []string) (created string, hasTimeOfDay bool
 // pairCertain pairs the rows of a group with the records that they are beyond doubt.
 func (c *comparison) pairCertain(g *rowGroup) (err error) {
 	if g.number == "" {
-		for _, e := range c.unnumbered[g.Rows[0].title] {
+		for _, e := range c.byTitle[g.Rows[0].title] {
 			if c.isTaken[lineageOf(e.id)] {
 				continue
 			}
@@ -242,7 +241,8 @@ func (c *comparison) pairCertain(g *rowGroup) (err error) {
 	}
 	g.Only(func(r *comparedRow, e *earlierRecord) bool { return e.state == nil && hasSameTitle(r, e) })
 	g.First(func(r *comparedRow, e *earlierRecord) bool {
-		return r.id == lineageOf(e.id) && e.state != nil && (e.state.IsPlaceholder() || strings.Contains(e.state.Text(c.kind.Title), record.Removed))
+		isUnreadable := e.state != nil && (e.state.IsPlaceholder() || strings.Contains(e.state.Text(c.kind.Title), record.Removed))
+		return isUnreadable && r.id == lineageOf(e.id)
 	})
 	for _, e := range g.Found {
 		c.isTaken[lineageOf(e.id)], c.hasKnownRows = true, true
@@ -351,7 +351,7 @@ func (c *comparison) settle(g *rowGroup) {
 
 // announceNewRows says that rows without a number become new records, if the file lacks an imported record that one may have corrected.
 func (c *comparison) announceNewRows() error {
-	for records := range maps.Values(c.unnumbered) {
+	for _, records := range c.byTitle {
 		for _, e := range records {
 			if c.newRows == 0 || e.state == nil || c.isTaken[lineageOf(e.id)] {
 				continue

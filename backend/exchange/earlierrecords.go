@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"holdfast/backend/desk"
@@ -75,14 +76,21 @@ func (t *Table) viewReplaced(id record.ID) (*record.State, error) {
 	return state, err
 }
 
-// importedUnder returns the ids of the imported and the undone records with a number, or without one. They may be of other kinds.
+// importedUnder returns the ids of the imported and the undone records that a row with a number, or without one, may be. They may be of
+// other kinds.
 func (t *Table) importedUnder(number string) []record.ID {
 	imported := t.directory.imported
 	ids := slices.Concat(imported.byNumber[number], imported.byFormerKey[number], t.directory.undone.byNumber[number])
+	if number != "" {
+		return ids
+	}
 	for kind, unnumbered := range imported.unnumbered {
-		if number == "" && t.mayList(kind) {
+		if t.mayList(kind) {
 			ids = append(ids, unnumbered...)
 		}
+	}
+	if t.keyColumn < 0 { // The list may have been imported with a key before.
+		ids = append(ids, slices.Concat(slices.Collect(maps.Values(imported.byNumber))...)...)
 	}
 	return ids
 }

@@ -26,6 +26,13 @@ func (t *Table) assignID(item *Item, cells []string) (existing *record.State, er
 	if err != nil {
 		return nil, err
 	}
+	if existing == nil && t.sourceNumber(cells) != "" && t.comparesRows() && len(t.directory.imported.unnumbered[t.defaultKind.Name]) > 0 {
+		unkeyed := *item // The same row may have been imported without a key.
+		if existing, err = t.lookUp(&unkeyed, t.contentKey(cells)); existing != nil || err != nil {
+			*item = unkeyed
+			return existing, err
+		}
+	}
 	if id, _ := t.earlierRecordOf(item.Title, cells); id != (record.ID{}) {
 		return t.adoptID(item, cells, id)
 	}

@@ -122,6 +122,21 @@ func TestARowIsTheRecordWithItsKeyOrRaisesAQuestion(t *testing.T) {
 	}
 }
 
+func TestAFileFindsItsRecordsWithAndWithoutItsKey(t *testing.T) {
+	const file = "No,Name\nT-1,Jam\nT-2,Hum\n"
+	for _, keys := range [][2]string{{"No", ""}, {"", "No"}} {
+		f, mapping := newTableFixture(t, nil), mappingOf("incident", "Name", "title")
+		mapping.Key = keys[0]
+		first, _ := f.read(t, file, mapping)
+		f.startWith(t, first)
+		mapping.Key = keys[1]
+		again, _ := f.read(t, file, mapping)
+		if !slices.EqualFunc(first, again, func(a, b exchange.Item) bool { return a.Record == b.Record && !b.IsNew }) {
+			t.Errorf("with the keys %q, the second import gives %+v", keys, again)
+		}
+	}
+}
+
 // Devices that run different releases may import one file, so these keys must never change.
 func TestRowsDeriveTheIDsOfEarlierReleases(t *testing.T) {
 	mapping := mappingOf("incident", "Name", "title", "Created", "created_at")
