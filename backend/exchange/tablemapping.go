@@ -71,7 +71,7 @@ type Answers struct {
 
 	Unreadable string `yaml:"unreadable,omitempty" json:"unreadable,omitempty"` // dates and numbers: reject or as-text
 	Equal      string `yaml:"equal,omitempty" json:"equal,omitempty"`           // rows that nothing tells apart: one record, or each its own
-	Changed    string `yaml:"changed,omitempty" json:"changed,omitempty"`       // rows that may correct imported records: update or add
+	Changed    string `yaml:"changed,omitempty" json:"changed,omitempty"`       // possible corrections: update or add
 	Seats      string `yaml:"seats,omitempty" json:"seats,omitempty"`           // a licence's rows for each user: together or apart
 	Status     string `yaml:"status,omitempty" json:"status,omitempty"`         // of new records, if no column has one
 	Renewal    string `yaml:"renewal,omitempty" json:"renewal,omitempty"`       // the months for which contracts renew if no column says so

@@ -407,7 +407,8 @@ func TestCorrectedRowsWithoutNumbersUpdateTheirRecords(t *testing.T) {
 	importSettled(t, p, "incident", unchanged+"Printer jams,Bo Chen,Tray 2,Lyno\nVPN drops,Eva Roth,At hmoe,Lyon\n")
 	p.Rename(t, activeTitled(t, p, "Printer jams").ID, "Mine")
 	corrected := unchanged + "VPN drops,Eva Roth,At home,Lyon\nPrinter jams,Bo Chen,Tray 2,Lyon\nNo sound,Bo Chen,Since Monday,Lyon\n"
-	if got := p.RunImport(t, planChanged(t, p, corrected, "update").ID).Result; got.Create["incident"] != 1 || got.Change != 2 {
+	planned := planChanged(t, p, "incident", corrected, "update")
+	if got := p.RunImport(t, planned.ID).Result; got.Create["incident"] != 1 || got.Change != 2 {
 		t.Errorf("the corrected file did %+v", got)
 	}
 	if activeTitled(t, p, "VPN drops").Text("description") != "At home" || activeTitled(t, p, "Mine").Text("location") != "Lyon" {

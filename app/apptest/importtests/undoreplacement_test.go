@@ -212,7 +212,7 @@ func TestLateWorkReachesARowWhoseTitleAndDateWereCorrected(t *testing.T) {
 		ben.GoOffline(t)
 		ben.Rename(t, activeTitled(t, ben, "Laptop slow").ID, "Disk failing")
 		expectUndo(t, ana, id, "map[incident:1 person:1] 0 []")
-		ana.RunImport(t, planChanged(t, ana, headings+row, map[bool]string{true: "update", false: "add"}[isSame]).ID)
+		ana.RunImport(t, planChanged(t, ana, "incident", headings+row, map[bool]string{true: "update", false: "add"}[isSame]).ID)
 		reconnect(t, ben, ana)
 		if list := ana.Body(t, "/records?kind=incident"); isSame != strings.Contains(list, `"total":1`) {
 			t.Errorf("after %s the tickets are %s", row, list)

@@ -60,10 +60,11 @@ func TestImportShowsDateDifferencesInTheSiteZone(t *testing.T) {
 }
 
 // planChanged returns the dry run of a file with an answer about its changed rows. It fails unless the file raises that question.
-func planChanged(t *testing.T, p *apptest.App, file, answer string) imports.Import {
+func planChanged(t *testing.T, p *apptest.App, kind, file, answer string) imports.Import {
 	t.Helper()
-	planned := p.PlanImport(t, file)
-	if !slices.ContainsFunc(planned.Table.Questions, func(q imports.ImportQuestion) bool { return q.About == "changed" && q.Answer == "" }) {
+	planned := p.ReplanImport(t, p.PlanImport(t, file).ID, imports.ImportCorrections{Kind: kind})
+	isOpen := func(q imports.ImportQuestion) bool { return q.About == "changed" && q.Answer == "" }
+	if !slices.ContainsFunc(planned.Table.Questions, isOpen) {
 		t.Fatalf("nobody is asked about the changed rows of %q: %+v", file, planned.Plan)
 	}
 	if err := p.Imports().Run(t.Context(), planned.ID); err == nil {
@@ -80,15 +81,16 @@ func TestACorrectedTitleUpdatesItsNumberedRecord(t *testing.T) {
 			importSettled(t, p, kind, list+",Once")
 			p.Rename(t, activeTitled(t, p, "Slow disk").ID, "Mine")
 			corrected := strings.Replace(list, "Always", "Daily", 1) + "s,Once"
-			if done := p.RunImport(t, planChanged(t, p, corrected, "update").ID).Result; done.Change != 2 || len(done.Create) > 0 {
+			done := p.RunImport(t, planChanged(t, p, kind, corrected, "update").ID).Result
+			if done.Change != 2 || len(done.Create) > 0 {
 				t.Errorf("the corrected list did %+v", done)
 			}
 			activeTitled(t, p, "Gateway timeouts")
 			activeTitled(t, p, "Mine")
-			if again := p.PlanImport(t, corrected); len(again.Plan.Create)+again.Plan.Change > 0 {
+			if again := importSettled(t, p, kind, corrected); len(again.Plan.Create)+again.Plan.Change > 0 {
 				t.Errorf("a repetition would do %+v", again.Plan)
 			}
-			other := planChanged(t, p, kind+" ID,Title,Description\n1,Paper jam,Tray 2\n3,Gateway is down,Now", "add").Plan
+			other := planChanged(t, p, kind, kind+" ID,Title,Description\n1,Paper jam,Tray 2\n3,Gateway is down,Now", "add").Plan
 			if other.Create[kind] != 2 || other.Change > 0 {
 				t.Errorf("another list would do %+v", other)
 			}
@@ -102,13 +104,14 @@ func TestAListWhoseTitlesAndDatesWereCorrectedKeepsItsTickets(t *testing.T) {
 	const second = headings + "101,Printer jams,Al Roy,2026-04-03\n102,Mailbox is full,Bo Holt,2026-05-03\n103,No boot,Ed Wu,2026-06-03\n"
 	p := apptest.New(t)
 	id := importSettled(t, p, "incident", first).ID
-	plan := planChanged(t, p, second, "update").Plan
+	plan := planChanged(t, p, "incident", second, "update").Plan
 	if plan.Change != 3 || len(plan.Create) > 0 || !strings.Contains(fmt.Sprint(plan.Warnings), "keeps its creation time") {
 		t.Errorf("the corrected list would do %+v", plan)
 	}
 	undone := activeTitled(t, p, "tbd").ID
 	expectUndo(t, p, id, "map[incident:3 person:3] 0 []")
-	if p.RunImport(t, planChanged(t, p, second, "update").ID); activeTitled(t, p, "No boot").ID != desk.ReplacementID(undone) {
+	p.RunImport(t, planChanged(t, p, "incident", second, "update").ID)
+	if activeTitled(t, p, "No boot").ID != desk.ReplacementID(undone) {
 		t.Error("the corrected row does not replace its undone ticket")
 	}
 }
