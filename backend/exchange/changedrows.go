@@ -244,8 +244,16 @@ func (c *comparison) pairCertain(g *rowGroup) (err error) {
 		isUnreadable := e.state != nil && (e.state.IsPlaceholder() || strings.Contains(e.state.Text(c.kind.Title), record.Removed))
 		return isUnreadable && r.id == lineageOf(e.id)
 	})
-	for _, e := range g.Found {
+	for paired, e := range g.Found {
 		c.isTaken[lineageOf(e.id)], c.hasKnownRows = true, true
+		g.Rows = slices.DeleteFunc(g.Rows, func(r *comparedRow) bool { // assignShareID leaves such a row to be skipped as a repetition.
+			repeats := r.id == lineageOf(e.id) && !g.isLabel && !isSharedByParts(c.kind.Name) &&
+				(!c.sharesNumbers || !areUnlike(r.share.title, paired.share.title))
+			if repeats {
+				delete(c.recordsByRow, r.key)
+			}
+			return repeats
+		})
 	}
 	return err
 }

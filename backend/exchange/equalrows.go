@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
@@ -36,7 +37,7 @@ func (s *surveyor) findEqualRow(row tabular.Row) {
 	t, cells := s.table, row.Cells
 	if s.equal == "" && t.countEqualRows(s.rowCounts, cells) > 0 {
 		if title, _ := t.titleOf(cells); !t.isPreparedRow(row, title) {
-			s.equal = t.rowSample(cells)
+			s.equal, s.equalKey = t.rowSample(cells), t.contentKey(cells)
 		}
 	}
 }
@@ -50,19 +51,30 @@ func (t *Table) rowSample(cells []string) string {
 }
 
 // askAboutEqualRows suggests a record for each row, as for the cables in a stock list. Only an equal creation time shows a duplicate.
-func (s *surveyor) askAboutEqualRows() {
+// If the rows have been imported before, it suggests what was done then.
+func (s *surveyor) askAboutEqualRows() error {
 	t := s.table
 	if s.equal == "" {
-		return
+		return nil
 	}
 	likely := equalRowsAreEach
 	if t.kind.Name != asset.Asset && slices.Contains(t.targets, vocabulary.CreatedAt) {
 		likely = equalRowsAreOne
 	}
+	first, err := t.lookUp(&Item{}, s.equalKey)
+	if first != nil {
+		var second *record.State
+		if second, err = t.lookUp(&Item{}, s.equalKey+"\x1e1"); second == nil {
+			likely = equalRowsAreOne
+		} else {
+			likely = equalRowsAreEach
+		}
+	}
 	t.ask(
 		questionEqualRows, likely,
 		QuestionChoice{equalRowsAreEach, i18n.Verbatim(s.equal)}, QuestionChoice{Key: equalRowsAreOne},
 	)
+	return err
 }
 
 // copyNumber returns how many equal rows precede one, if each is a record of its own, and otherwise 0. It is called once for each row.

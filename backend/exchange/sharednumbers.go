@@ -79,7 +79,7 @@ func (t *Table) belongsToNoRow(id record.ID) bool {
 // repeatSharedKeyWarning warns of a row's number if the import of its record did. The warning adds the number to the record's details,
 // which must stay as they are wherever the row has moved.
 func (t *Table) repeatSharedKeyWarning(cells []string, state *record.State) {
-	if t.sourceNumber(cells) == "" {
+	if t.sourceNumber(cells) == "" || t.isHomelessKey(t.keyColumn) {
 		return
 	}
 	texts := []string{state.Text(trait.FieldOtherDetails)}

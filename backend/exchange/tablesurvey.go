@@ -76,6 +76,7 @@ type surveyor struct {
 
 	unreadable string // see findUnreadable
 	equal      string // see findEqualRow
+	equalKey   string // the contentKey of that row
 	seats      string // the title of the first licence that has several rows
 	rowCounts  rowCounts
 
@@ -146,7 +147,9 @@ func (t *Table) scanRows() error {
 	t.askAboutScale()
 	t.askAboutValues()
 	s.askAboutUnreadable()
-	s.askAboutEqualRows()
+	if err := s.askAboutEqualRows(); err != nil {
+		return err
+	}
 	t.askAboutStatus()
 	if err := t.askAboutRenewal(); err != nil {
 		return err

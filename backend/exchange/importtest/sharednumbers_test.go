@@ -108,6 +108,7 @@ func TestARowIsTheRecordWithItsKeyOrRaisesAQuestion(t *testing.T) {
 		"two lists of one day":             {"1,Jam,2026-01-05,", "1,Fan,2026-01-05,", "1,Fan,2026-01-05,Hall", "B*"},
 		"a new title in one of two lists":  {list, other, "1,Jam,,|2,Loud hum,,", "A rejected or A new"},
 		"a number that the other list has": {list, other, list + "|3,Mouse,,", "A B rejected or A B new"},
+		"a repetition beside another list": {"T-1,Jam,2026-01-05,", "T-1,Fan,2026-08-05,", "T-1,Jam,2026-01-05,|T-1,Jam again,,", "A A"},
 		"a word for a number":              {"Phone,Reset,2026-01-05,", "Phone,Reset,2026-02-05,", "new"},
 		"no key, unchanged":                {",Jam,,Hall|,Hum,,", ",Hum,,|,Jam,,Hall", "B A"},
 		"no key, written differently":      {",Jam,2026-01-05,Hall", ",Jam,5 Jan 2026,Hall", "A"},
@@ -133,6 +134,20 @@ func TestAFileFindsItsRecordsWithAndWithoutItsKey(t *testing.T) {
 		again, _ := f.read(t, file, mapping)
 		if !slices.EqualFunc(first, again, func(a, b exchange.Item) bool { return a.Record == b.Record && !b.IsNew }) {
 			t.Errorf("with the keys %q, the second import gives %+v", keys, again)
+		}
+	}
+}
+
+func TestEqualRowsAreSuggestedAsTheyWereImported(t *testing.T) {
+	const file = "Name\nCable\nCable\n"
+	for _, answer := range []string{"one", "each"} {
+		f, mapping := newTableFixture(t, nil), mappingOf("incident", "Name", "title")
+		mapping.Equal = answer
+		first, _ := f.read(t, file, mapping)
+		f.startWith(t, first)
+		mapping.Equal = ""
+		if _, layout := f.read(t, file, mapping); layout.Mapping.Equal != answer {
+			t.Errorf("after %s, the suggestion is %s", answer, layout.Mapping.Equal)
 		}
 	}
 }
