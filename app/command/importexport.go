@@ -28,6 +28,7 @@ type importFlags struct {
 	siteName          string // under which the mapping is saved for the site
 	removesFromSite   bool
 	ignoresSaved      bool
+	rejected          string
 	answers           map[string]string
 	columns, words    map[string]string
 	dryRun            bool
@@ -70,6 +71,9 @@ func (e *environment) importCommand() *cobra.Command {
 	e.boolFlag(c, &flags.ignoresSaved, "ignore-saved", i18n.T(
 		"command.importIgnoreSavedFlag", "decline the mappings that the site and this device have saved for these headers",
 	))
+	e.stringFlag(c, &flags.rejected, "rejected", i18n.T(
+		"command.importRejectedFlag", "if rows of a table are rejected, write them to this CSV file to correct and import them",
+	))
 	c.Flags().StringToStringVar(
 		&flags.answers, "answer", nil,
 		e.text(i18n.T("command.importAnswerFlag", "answer to a question from the dry run, such as dates=day-first or zone=Europe/Berlin")),
@@ -90,7 +94,7 @@ func (e *environment) importCommand() *cobra.Command {
 // the plan. It returns an error if any line cannot be imported.
 func (e *environment) importFile(ctx context.Context, conn *client, path string, flags importFlags) error {
 	words, err := parseWordFlags(flags.words)
-	if err != nil {
+	if err = cmp.Or(err, checkRejectedFlag(path, flags.rejected)); err != nil {
 		return err
 	}
 	mapping := ""
@@ -141,10 +145,10 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 			printAssumptions(w, x.Table)
 			printQuestions(w, x.Table)
 		})
-		if err != nil {
-			return err
+		if err != nil || question != nil {
+			return cmp.Or(err, question)
 		}
-		return cmp.Or(question, failedLinesError(x.Plan))
+		return e.reportRejectedRows(ctx, conn, x.Plan, flags.rejected)
 	}
 	if err := conn.call(ctx, http.MethodPost, "/imports/"+x.ID+"/run", nil, nil); err != nil {
 		return err
@@ -167,7 +171,7 @@ func (e *environment) importFile(ctx context.Context, conn *client, path string,
 	}); err != nil {
 		return err
 	}
-	return failedLinesError(x.Result)
+	return e.reportRejectedRows(ctx, conn, x.Result, flags.rejected)
 }
 
 // parseWordFlags parses the --word flags, which map a value in an imported file to a field's choice, as in status:parked=on_hold. It

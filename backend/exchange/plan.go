@@ -143,6 +143,7 @@ type Summary struct {
 	ReasonLines   map[string][]int     // the first lines for each key of Reasons
 	Problems      []LineProblem        // the first ones
 	ProblemCount  int
+	ProblemLines  []int // of all problems
 	Samples       []string
 	Matches       []Match                   // the first ones, each name once
 	MissingFields map[string]int            // number of new records, by the required field that they lack
@@ -198,6 +199,7 @@ func (s *Summary) count(item *Item) {
 	switch {
 	case !item.Problem.IsZero():
 		s.ProblemCount++
+		s.ProblemLines = append(s.ProblemLines, item.Line)
 		if len(s.Problems) < problemsMax {
 			s.Problems = append(s.Problems, LineProblem{item.Line, item.Problem})
 		}

@@ -72,6 +72,10 @@ func (s routes) registerImportsAndExport(router *web.Router) {
 		s.cancelImport,
 	)
 	web.Handle(router, http.MethodGet, "/imports/{id}", "get-import", "Get the progress of an import", s.getImport)
+	web.HandleDownload(
+		router, "/imports/{id}/rejected-rows", "get-rejected-rows", "Download the rows of a table that were rejected", "text/csv",
+		s.getRejectedRows,
+	)
 	web.HandleExport(router, "/exports", "export", "Export all records as JSON Lines", "application/x-ndjson", s.export)
 }
 
@@ -174,6 +178,18 @@ func (s routes) cancelImport(ctx context.Context, in *ImportPath) (*web.Body[imp
 // getImport returns an import's current state, for polling.
 func (s routes) getImport(ctx context.Context, in *ImportPath) (*web.Body[imports.Import], error) {
 	return s.withImport(ctx, "api.getImport", in.ID, func(*imports.Imports) error { return nil })
+}
+
+func (s routes) getRejectedRows(ctx context.Context, in *ImportPath) (*huma.StreamResponse, error) {
+	im, err := s.imports(ctx, "api.getRejectedRows")
+	if err != nil {
+		return nil, err
+	}
+	name, write, err := im.RejectedRows(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	return web.Download("text/csv", name, func(_ context.Context, w io.Writer) error { return write(w) }), nil
 }
 
 type exportInput struct {

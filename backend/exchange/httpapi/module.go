@@ -56,6 +56,6 @@ var routeClasses = web.RouteClasses{
 	web.ForBrowser: {
 		"begin-import", "cancel-import", "export", "get-import", "import-chunk", "plan-import", "run-import",
 		"list-imports", "preview-import-undo", "undo-import", "preview-import-layout", "preview-import-outcome",
-		"save-import-mapping", "remove-import-mapping",
+		"save-import-mapping", "remove-import-mapping", "get-rejected-rows",
 	},
 }

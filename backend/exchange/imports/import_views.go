@@ -138,6 +138,8 @@ type ImportPlan struct {
 	Kept          map[string]int            `json:"kept" doc:"the number of records whose local edits are kept although the file differs, by field"`
 	Labels        map[string]i18n.Text      `json:"labels,omitempty" doc:"the display text for each reason and field in reasons, lacking, leftOut and kept"`
 
+	RejectedRowsID string `json:"rejectedRowsId,omitempty" doc:"the id of the import, if the rejected rows of its table can be downloaded"`
+
 	Restricted map[string]int `json:"restricted,omitempty" doc:"in a dry run, the number of records that get a default restriction, by team name"`
 
 	Preview []ImportDifference `json:"preview,omitempty" doc:"the values of the first records that a table creates, each in there"`

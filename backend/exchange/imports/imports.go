@@ -144,6 +144,9 @@ type job struct {
 	refused   map[record.ID]i18n.Text // records that failed validation in the plan, with the reason
 	imported  []record.ID             // records that the run imported or found to exist; guarded by Imports.mu
 
+	uploader record.ID
+	rejected *rejectedRows // nil if there are none; guarded by Imports.mu
+
 	redactions int // the store's count when the last dry run began; guarded by Imports.mu
 }
 
@@ -222,6 +225,7 @@ func (im *Imports) Begin(ctx context.Context, request ImportRequest) (Import, er
 	}
 	j := &job{
 		request:   request,
+		uploader:  site.ActorFrom(ctx, im.config.Actor).Person,
 		createdAt: im.config.Wall(),
 		path:      filepath.Join(im.config.Dir, id.String()),
 		view:      Import{ID: id.String(), Name: request.Name, State: "receiving"},
@@ -414,6 +418,9 @@ func (im *Imports) dryRun(ctx context.Context, j *job, source *source, store *ru
 	maps.Copy(summary.NewTitles, source.newTitles)
 	plan = im.planOf(&summary)
 	plan.Preview = im.formatPreview(&summary)
+	if err == nil {
+		im.update(j, func(*Import) { j.noteRejectedRows(plan, source, &summary) })
+	}
 	return plan, err
 }
 
@@ -491,7 +498,9 @@ func (im *Imports) Run(ctx context.Context, id string) error {
 		im.update(j, func(view *Import) {
 			view.Result = im.planOf(&summary)
 			view.Result.Warnings = append(view.Result.Warnings, dryRunWarnings(view.Plan, view.Result)...)
-			j.imported = summary.Records
+			if j.imported = summary.Records; err == nil {
+				j.noteRejectedRows(view.Result, source, &summary)
+			}
 		})
 		return cmp.Or(err, store.finish(&summary))
 	})
@@ -513,7 +522,7 @@ func (im *Imports) start(id, state string, from []string, work func(context.Cont
 		)
 	}
 	ctx, cancel := context.WithCancel(im.ctx)
-	j.cancel, j.started = cancel, im.config.Wall()
+	j.cancel, j.started, j.rejected = cancel, im.config.Wall(), nil
 	j.view.State, j.view.Done, j.view.Rate, j.view.Problem = state, 0, 0, nil
 	if state == "planning" {
 		j.view.Total, j.redactions = 0, im.config.Store.Redactions()
@@ -523,7 +532,7 @@ func (im *Imports) start(id, state string, from []string, work func(context.Cont
 		err := work(ctx, j)
 		im.update(j, func(view *Import) {
 			if applyOutcome(view, err); view.State == "done" || view.State == "cancelled" {
-				j.removeUpload()
+				im.releaseUpload(j)
 			}
 		})
 	})

@@ -22,6 +22,7 @@ func (im *Imports) Outcome(ctx context.Context, id string, corrections ImportCor
 	err = im.tryCorrections(ctx, id, &corrections, func(im *Imports, j *job, s *source, store *runStore) error {
 		planned, err := im.dryRun(ctx, j, s, store)
 		plan = *planned
+		plan.RejectedRowsID = "" // The download has the rows of the last dry run.
 		return err
 	})
 	return plan, err

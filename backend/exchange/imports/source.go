@@ -47,6 +47,7 @@ type source struct {
 	// survey is the table's survey, from the plan or from this read.
 	survey    *exchange.Survey
 	onScanned func(rows int)
+	original  *exchange.OriginalRows // nil unless the rows of a table can be read
 }
 
 func (s *source) close() {
@@ -309,7 +310,7 @@ func (im *Imports) openTable(ctx context.Context, s *source, kind string, correc
 		s.view.Saved = found.describe(isDeclined, options.IsSaved && table.Mapping.Kind == mapping.Kind)
 		s.view.Reusable = table.Mapping.Headings != exchange.HeadingsAbsent // Made-up headings say nothing about the next file.
 		if err == nil && !s.hasNoRows {
-			s.survey = &table.Survey
+			s.survey, s.original = &table.Survey, table.OriginalRows()
 		}
 		shown, marshalErr := writeMapping(&table.Mapping)
 		if marshalErr != nil {

@@ -29,6 +29,7 @@ func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	if looksLikeJSONObjects(newDecoder(from, t.Encoding)) {
 		return t, t.openObjects(from)
 	}
+	t.Sheet = "" // It may belong to the workbook from which the rows were copied.
 	if err := t.findSeparator(from); err != nil || t.Question != nil {
 		return t, err
 	}
@@ -114,7 +115,7 @@ func (d *delimitedReader) next() (Row, error) {
 		if errors.Is(err, io.EOF) {
 			if state == quoted {
 				return Row{
-					Line: row.Line,
+					Line: row.Line, brokenCells: append(row.Cells, cell.String()), isUnclosed: true,
 					Problem: i18n.T(
 						"tabular.unclosedQuote", "A quotation mark in this line is never closed, so the rest of the file cannot be read.",
 					),

@@ -151,7 +151,7 @@ func usedWidth(header Row, rows []Row) int {
 
 // SupplyHeadings names the columns of a file that has no headings, so that its first row is read as data. Call it before Next.
 func (t *Table) SupplyHeadings(headings []string) {
-	t.Headings, t.rows = headings, &bufferedRows{head: t.Head[:1], rest: t.rows}
+	t.Headings, t.rows, t.lacksHeader = headings, &bufferedRows{head: t.Head[:1], rest: t.rows}, true
 }
 
 // bufferedRows returns the rows that were read ahead, and then the rest.

@@ -100,6 +100,7 @@ func (j *joinedRows) next() (Row, error) {
 			continue
 		}
 		if own.Line += part.offset; err != nil || !own.Problem.IsZero() {
+			own.brokenCells = j.alignBroken(part, own.brokenCells)
 			return own, err
 		}
 		row := Row{Line: own.Line, Cells: make([]string, j.width), Hidden: own.Hidden, Displayed: map[int]string{}}
@@ -124,6 +125,16 @@ func (j *joinedRows) next() (Row, error) {
 		return row, nil
 	}
 	return Row{}, io.EOF
+}
+
+// alignBroken puts the cells of a part's row that is too long below the headings of the whole table, and its surplus after them.
+func (j *joinedRows) alignBroken(part joinedPart, cells []string) []string {
+	aligned := make([]string, j.width)
+	for i, column := range part.columns {
+		aligned[column] = cellAt(cells, i)
+	}
+	aligned[j.width-1] = part.table.Sheet
+	return append(aligned, cells[min(len(cells), len(part.columns)):]...)
 }
 
 // remarkOnOthers names the sheets or lists that are left out.

@@ -61,6 +61,9 @@ type Row struct {
 	// IsPublic says, by column, whether requesters may read a comment. It has no entry for one that nothing marks.
 	IsPublic  map[int]bool
 	Inherited []int // the columns whose value is that of a merged cell which begins in a row above
+
+	brokenCells []string // of a row with a Problem, as far as they can be read
+	isUnclosed  bool     // the last of them opens a quotation mark that is never closed
 }
 
 // Table is an open file. Next returns its rows in order, starting below the headings.
@@ -86,6 +89,7 @@ type Table struct {
 	parts    []joinedPart // the sheets or lists, if there are several
 	book     *workbook    // nil unless the file is one
 
+	lacksHeader bool // see SupplyHeadings
 	// allowsShortRows reports whether a text leaves off trailing empty cells. It is nil for other formats, and is called only on demand.
 	allowsShortRows func() (bool, error)
 }
@@ -194,7 +198,7 @@ func fitToWidth(row Row, width int, mayBeShort bool) Row {
 		return row
 	case trimmedWidth(row.Cells) > width, len(row.Cells) < width && !mayBeShort:
 		return Row{
-			Line: row.Line,
+			Line: row.Line, brokenCells: row.Cells,
 			Problem: i18n.T(
 				"tabular.columnCount", "The line has {{.columns}} columns, but the header row has {{.expected}}.", "columns",
 				len(row.Cells), "expected", width,

@@ -284,6 +284,7 @@ export const api = {
   runImport: (id: string) => post('/imports/{id}/run', { path: { id } }),
   cancelImport: (id: string) => post('/imports/{id}/cancel', { path: { id } }),
   importJob: (id: string, signal?: Signal) => get('/imports/{id}', { path: { id }, signal }),
+  rejectedRowsUrl: (id: string) => urlOf('/imports/{id}/rejected-rows', { path: { id } }),
   exportUrl: (query: QueryOf<'/records/export'>) => urlOf('/records/export', { query }),
   exportAll: (files: boolean) => postForText('/exports', { query: { files } }),
   /** Verifies the data on this device. */

@@ -1,8 +1,12 @@
-import { Alert } from '@mantine/core';
-import { IconLock } from '@tabler/icons-react';
+import { Alert, Button } from '@mantine/core';
+import { IconDownload, IconLock } from '@tabler/icons-react';
+import { api } from '@/bridge/api';
 import type { ImportPlan } from '@/bridge/api.gen';
+import { saveDownloads } from '@/bridge/window';
 import { formatLocale } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
+import { toastError } from '@/state/toasts';
+import { toastDownload } from '@/records/downloadToast';
 import { useAllKinds } from '@/records/kinds';
 import { Table } from '@/ui/Table';
 import classes from './exchange.module.css';
@@ -87,6 +91,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
         </Alert>
       ))}
       <LineErrors errors={plan.errors} failed={plan.failed} />
+      {plan.rejectedRowsId !== undefined && plan.errors.length > 0 && <RejectedRowsButton id={plan.rejectedRowsId} />}
       <PlanWarnings warnings={plan.warnings ?? []} />
       {missingFields.length > 0 && (
         <div>
@@ -177,5 +182,25 @@ function LineErrors({ errors, failed }: Pick<ImportPlan, 'errors' | 'failed'>) {
         {unlisted > 0 && <p className="muted">{t.importExport.moreErrors({ count: unlisted })}</p>}
       </div>
     </details>
+  );
+}
+
+/** Saves all the rows that an import rejects as a CSV file, which can be corrected and imported. */
+function RejectedRowsButton({ id }: { id: string }) {
+  const t = useText();
+  const save = async () => {
+    const dialog = { title: t.importExport.downloadRejected, name: 'rejected.csv', kind: 'CSV', extensions: ['csv'] };
+    toastDownload(t, await saveDownloads(dialog, [api.rejectedRowsUrl(id)]));
+  };
+  return (
+    <div>
+      <Button
+        variant="default"
+        leftSection={<IconDownload size={16} stroke={1.5} aria-hidden />}
+        onClick={() => void save().catch(toastError)}
+      >
+        {t.importExport.downloadRejected}
+      </Button>
+    </div>
   );
 }
