@@ -45,7 +45,7 @@ func TestOnlyTheUploaderGetsRejectedRowsAndOnlyForAnHour(t *testing.T) {
 	const table = "Title,Status\nJam,New\nFan,loud,New\n"
 	done := p.ImportTable(t, "incident", table, imports.ImportCorrections{})
 	path := "/imports/" + done.ID + "/rejected-rows"
-	colleague := p.As(p.Create(t, "person", apptest.Fields{"title": "Rita", "active": true, "roles": []string{"agent"}}))
+	colleague := p.As(p.Create(t, "person", apptest.Fields{"title": "Rita", "active": true, "roles": []string{"technician"}}))
 	if status, body := colleague.Fetch(t, path); status != http.StatusForbidden || !strings.Contains(string(body), "who uploaded") {
 		t.Errorf("a colleague gets %d %s", status, body)
 	}

@@ -53,7 +53,7 @@ func (t *Table) findSeparator(from io.ReadSeeker) error {
 		return nil
 	}
 	firstLine, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	var best, ragged []separatorFit
+	var best, ragged, titled []separatorFit
 	unused := "" // a separator that no row contains, for a table with one column
 	for _, separator := range slices.Concat(separators, rareSeparators(firstLine)) {
 		f := rateSeparator(text, separator, len(head) == sniffBytes)
@@ -64,13 +64,20 @@ func (t *Table) findSeparator(from io.ReadSeeker) error {
 		switch {
 		case f.width >= 2 && f.share >= nearlyAll:
 			best = append(best, f)
-		case f.above > 0 || !slices.Contains(separators, separator):
+		case !slices.Contains(separators, separator):
+		case f.above > 0:
+			if !slices.ContainsFunc(f.rows[0].Cells, func(cell string) bool { return strings.HasPrefix(cell, " ") }) {
+				titled = append(titled, f)
+			}
 		case f.width > 2, f.width == 2 && !strings.Contains(firstLine, string(separator)+" "): // "Surname, Name" is one heading.
 			ragged = append(ragged, f)
 		}
 	}
 	if len(best) == 0 {
 		best = ragged // The headings decide, and the rows that do not fit them are reported.
+	}
+	if len(best) == 0 {
+		best = titled
 	}
 	best = bestFits(best)
 	switch len(best) {
