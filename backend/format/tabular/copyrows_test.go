@@ -47,7 +47,8 @@ func TestCopiedRowsKeepTheirCellsAndTheTablesOptions(t *testing.T) {
 		}
 		options := table.Options
 		options.HeaderLine = table.HeadingLine
-		if again, err := tabular.Open(strings.NewReader(out.String()), options); err != nil || !slices.Equal(again.Headings, table.Headings) {
+		again, err := tabular.Open(strings.NewReader(out.String()), options)
+		if err != nil || !slices.Equal(again.Headings, table.Headings) {
 			t.Errorf("%s: the copy is read as %+v: %v", name, again, err)
 		}
 	}

@@ -20,7 +20,7 @@ func TestBrokenRowsAreRejectedAndTrailingEmptyCellsAreOrdinary(t *testing.T) {
 	}{
 		"empty cells are added":           {full + "T2,Dock,B7,,,\n", nil, 0},
 		"empty cells are left off":        {"T2,Dock,B7\n" + full + "T3,Mouse\n", nil, 1},
-		"they are left off late":          {strings.Repeat(full, 9000) + "T2,Dock,B7\n" + strings.Repeat(full, 9000) + "T3,Mouse\n", nil, 1},
+		"they are left off late":          {strings.Repeat(strings.Repeat(full, 9000)+"T2,Dock,B7\n", 2), nil, 1},
 		"every row lacks the last column": {"T2,Dock,\nT3,Mouse,B7\n", nil, 1},
 		"Excel shortens a block":          {"T2,Dock,B7,\n" + strings.Repeat("T3,Mouse,B7\n", 16), nil, 1},
 		"a note follows an empty line":    {full + "\nExported on Monday\n", nil, 0},

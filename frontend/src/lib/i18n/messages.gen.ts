@@ -3064,6 +3064,7 @@ export interface Messages {
     files: string;
     skipReasons: string;
     errors: (values: { count: number }) => string;
+    downloadRejected: string;
     errorsHint: string;
     line: string;
     reason: string;
