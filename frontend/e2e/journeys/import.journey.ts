@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Exchange } from '../pages/exchange';
 import { TicketPage } from '../pages/ticket';
 import { TicketList } from '../pages/ticketList';
+import { accessibilityViolations } from '../support/accessibility';
 import { incidentLog, writeIncidentLog } from '../support/data';
 import { expect, journey } from '../support/world';
 
@@ -50,6 +51,8 @@ journey('a doubtful table is corrected on one screen, and the site keeps its map
   await expect(exchange.runButton).toHaveAccessibleDescription('Answer first: Date order');
   await exchange.choose(/^Date order/, /^Day first/);
   await expect(exchange.figure(exchange.plan, 'Incidents to create')).toHaveText('1');
+  await expect(exchange.runButton).toHaveAccessibleDescription('1 row will be rejected');
+  expect(await accessibilityViolations(page, false)).toEqual([]);
   await exchange.choose(/^Xqz/, 'In progress');
   await exchange.choose('Xq: Target field', /^Description/);
   await expect(exchange.figure(exchange.plan, 'Incidents to create')).toHaveText('2');
@@ -76,4 +79,9 @@ journey('a doubtful table is corrected on one screen, and the site keeps its map
   await expect(exchange.runButton).toHaveText('Import now');
   await page.getByRole('button', { name: 'Ignore mapping' }).click();
   await expect(exchange.runButton).toHaveAccessibleDescription('Answer first: Date order');
+  const remove = page.getByRole('button', { name: 'Remove from site' });
+  await remove.click();
+  await page.getByText('This removes the mapping for all devices.').waitFor();
+  await remove.click();
+  await expect(page.getByText('The mapping of an earlier import on this device is not used.')).toBeVisible();
 });

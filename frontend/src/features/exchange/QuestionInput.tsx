@@ -33,7 +33,7 @@ export function QuestionInput({ question, corrections }: { question: ImportQuest
     ...corrections.bind(key, current, (answer) => ({
       answers: { [key]: answer, ...(about === 'sheet' && { headings: '' }) },
     })),
-    size: column === undefined ? 'sm' : 'xs',
+    size: 'xs',
     label: column === undefined ? questionLabel(t, question) : lookUp(t.importExport.columnFormats, about),
     'aria-label': questionLabel(t, question),
     placeholder: t.importExport.choose,

@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import type { Import, ImportTable, SiteMappingResult } from '@/bridge/api.gen';
 import { post } from '@/bridge/http';
 import { saveText } from '@/bridge/window';
+import type { Catalogue } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
 import { toast } from '@/state/toasts';
@@ -17,32 +18,67 @@ interface Props {
   job: Import;
   table: ImportTable;
   corrections: Corrections;
-  /** whether the mapping on the screen is checked, and has an answer or a suggestion for every question */
-  isComplete: boolean;
 }
 
 const quiet = { variant: 'default', size: 'xs' } as const;
 
-/** Says which saved mapping a table has got, and declines, saves, removes, downloads or loads one. */
-export function SavedMapping({ job, table: { saved, reusable }, corrections, isComplete }: Props) {
+function report(t: Catalogue, { published }: SiteMappingResult, message: string) {
+  toast(published ? { tone: 'good', message } : { tone: 'idle', message: t.importExport.saved.drafted });
+}
+
+/** Says which saved mapping a table has got, and declines or removes it. */
+export function SavedMapping({ job, table: { saved }, corrections }: Props) {
   const t = useText();
   const texts = t.importExport.saved;
   const mayPublish = useMay('config.publish');
-  const path = { id: job.id };
+  const remove = useAction(async () => {
+    report(t, await post('/imports/{id}/remove-mapping', { path: { id: job.id } }), texts.removed);
+    await corrections.correct('saved', '', {});
+  });
+  if (saved === undefined) return null;
+  return (
+    <div className={`${classes.line ?? ''} ${classes.hint ?? ''}`}>
+      <span role="status">
+        {saved.name === undefined
+          ? texts.device[saved.state === 'used' ? 'used' : 'declined']
+          : texts.site[saved.state]({ name: saved.name })}
+      </span>
+      {saved.state !== 'other_kind' && (
+        <Button
+          {...quiet}
+          onClick={() => void corrections.correct('saved', '', { ignoreSaved: saved.state === 'used' })}
+        >
+          {saved.state === 'used' ? texts.decline : texts.use}
+        </Button>
+      )}
+      {saved.name !== undefined && mayPublish && (
+        <ConfirmButton label={texts.remove} message={texts.removeHint} onConfirm={remove.run} />
+      )}
+    </div>
+  );
+}
+
+/** Loads a mapping from a file, downloads it, or saves it for the site once it `isComplete`. */
+export function MappingActions({
+  job,
+  table: { saved, reusable },
+  corrections,
+  isComplete,
+}: Props & { isComplete: boolean }) {
+  const t = useText();
+  const texts = t.importExport.saved;
+  const mayPublish = useMay('config.publish');
   const [name, setName] = useState<string | null>(null);
   const resetFile = useRef<() => void>(null);
-  const report = ({ published }: SiteMappingResult, message: string) => {
-    toast(published ? { tone: 'good', message } : { tone: 'idle', message: texts.drafted });
-  };
   const form = useForm(async () => {
     if (await corrections.confirm())
-      report(await post('/imports/{id}/save-mapping', { path, body: { name: name ?? '' } }), texts.done);
+      report(
+        t,
+        await post('/imports/{id}/save-mapping', { path: { id: job.id }, body: { name: name ?? '' } }),
+        texts.done,
+      );
     else toast({ tone: 'bad', message: texts.notSaved });
     setName(null);
-  });
-  const remove = useAction(async () => {
-    report(await post('/imports/{id}/remove-mapping', { path }), texts.removed);
-    await corrections.correct('saved', '', {});
   });
   const download = useAction(async () => {
     const file = { title: texts.download, name: 'mapping.yaml', kind: t.importExport.mapping, extensions: ['yaml'] };
@@ -51,27 +87,7 @@ export function SavedMapping({ job, table: { saved, reusable }, corrections, isC
   const load = useAction(async (file: File) => corrections.correct('mapping', '', {}, await file.text()));
   return (
     <>
-      {saved !== undefined && (
-        <div className={`${classes.line ?? ''} ${classes.hint ?? ''}`}>
-          <span role="status">
-            {saved.name === undefined
-              ? texts.device[saved.state === 'used' ? 'used' : 'declined']
-              : texts.site[saved.state]({ name: saved.name })}
-          </span>
-          {saved.state !== 'other_kind' && (
-            <Button
-              {...quiet}
-              onClick={() => void corrections.correct('saved', '', { ignoreSaved: saved.state === 'used' })}
-            >
-              {saved.state === 'used' ? texts.decline : texts.use}
-            </Button>
-          )}
-          {saved.name !== undefined && mayPublish && (
-            <ConfirmButton label={texts.remove} message={texts.removeHint} onConfirm={remove.run} />
-          )}
-        </div>
-      )}
-      <div className={classes.line}>
+      <div className={classes.mappingActions}>
         <FileButton
           resetRef={resetFile}
           accept=".yaml,.yml,.json"

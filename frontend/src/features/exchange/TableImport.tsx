@@ -11,7 +11,7 @@ import { describedBelow, Doubt } from './Doubt';
 import classes from './exchange.module.css';
 import { changesNothing, PlanView } from './PlanView';
 import { QuestionInput, questionLabel } from './QuestionInput';
-import { SavedMapping } from './SavedMapping';
+import { MappingActions, SavedMapping } from './SavedMapping';
 import { type Corrections, isOpen, useCorrections } from './useCorrections';
 import { useEverListed } from './useEverListed';
 
@@ -45,15 +45,16 @@ export function TableImport({ job, table, leave }: { job: Import; table: ImportT
       .filter(({ about }) => asked.includes(about) === areAsked)
       .map((question) => <QuestionInput key={question.about} question={question} corrections={corrections} />);
   const plan = table.questions.some(lacksSuggestion) ? undefined : job.plan;
+  const rejected = plan?.failed ?? 0;
   const obstacle = findObstacle(t, job, table, corrections);
   const nothingToImport =
-    plan !== undefined && changesNothing(plan) && (plan.failed > 0 ? texts.noValidRow : texts.nothingNew);
+    plan !== undefined && changesNothing(plan) && (rejected > 0 ? texts.noValidRow : texts.nothingNew);
   const reason = obstacle ?? (nothingToImport || null);
   const error = corrections.errors[0] ?? job.problem?.detail;
   return (
     <div className={classes.tableImport}>
       <section aria-label={texts.mapping} className={classes.plan}>
-        <SavedMapping job={job} table={table} corrections={corrections} isComplete={obstacle === null} />
+        <SavedMapping job={job} table={table} corrections={corrections} />
         <div className={classes.settings}>
           <KindSelect table={table} corrections={corrections} />
           {inputs(true)}
@@ -97,8 +98,9 @@ export function TableImport({ job, table, leave }: { job: Import; table: ImportT
             {t.common.cancel}
           </Button>
           <span id="import-obstacle" className="muted" aria-live={corrections.isChecking ? 'off' : 'polite'}>
-            {reason}
+            {reason ?? (rejected > 0 && <Doubt reason={texts.rejectedRows({ count: rejected })} />)}
           </span>
+          <MappingActions job={job} table={table} corrections={corrections} isComplete={obstacle === null} />
         </div>
       </div>
     </div>

@@ -2917,6 +2917,7 @@ export interface Messages {
     checking: (values: { count: number }) => string;
     correctFirst: string;
     answerFirst: (values: { questions: string }) => string;
+    rejectedRows: (values: { count: number }) => string;
     noValidRow: string;
     noPreview: string;
     confirmAndRun: string;
