@@ -81,7 +81,7 @@ func TestOnlyAnAnsweredMappingOfAPublisherIsSavedForTheSite(t *testing.T) {
 	p.AssertRefused(t, path("Title,Status\nJam,Xqz\n"), name, "Answer the questions")
 	p.AssertRefused(t, path("Jam,2026-01-05\nHum,2026-01-06\n"), name, "header row")
 	agent := p.Create(t, "person", apptest.Fields{"title": "Bo Chen", "roles": []string{"technician"}})
-	p.InBrowser(agent).AssertRefused(t, path("Title,Status\nJam,New\n"), name, "roles")
+	p.InBrowser(agent).AssertRefused(t, path("Title,Status\nJam,New\n"), name, "publish configuration")
 }
 
 func TestARefusedCorrectionKeepsTheEarlierOnes(t *testing.T) {

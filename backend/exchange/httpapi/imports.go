@@ -63,7 +63,7 @@ func (s routes) registerImportsAndExport(router *web.Router) {
 		router, http.MethodPost, "/imports/{id}/save-mapping", "save-import-mapping", "Save a table's mapping for the site", s.saveMapping,
 	)
 	web.Handle(
-		router, http.MethodPost, "/imports/{id}/remove-mapping", "remove-import-mapping", "Remove the site's mapping for a table's headings",
+		router, http.MethodPost, "/imports/{id}/remove-mapping", "remove-import-mapping", "Remove the site's mapping for a table",
 		s.removeMapping,
 	)
 	web.Handle(router, http.MethodPost, "/imports/{id}/run", "run-import", "Run the import", s.runImport)

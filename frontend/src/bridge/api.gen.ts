@@ -2816,7 +2816,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Remove the site's mapping for a table's headings */
+        /** Remove the site's mapping for a table */
         post: operations["remove-import-mapping"];
         delete?: never;
         options?: never;
