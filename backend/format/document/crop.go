@@ -30,12 +30,18 @@ func cropOf(picture *html.Node) (c crop) {
 		if is(picture, "blip") {
 			text, whole = attribute(child(picture.Parent, "srcRect"), edge[:1]), 100_000
 		}
-		digits := strings.TrimRight(text, "f%")
-		if share, err := strconv.ParseFloat(digits, 64); err == nil && share > 0 {
-			c[at] = min(share/cmp.Or(map[string]float64{"f": 65536, "%": 100}[text[len(digits):]], whole), 1)
+		if share, isGiven := shareOf(text, whole); isGiven && share > 0 {
+			c[at] = min(share, 1)
 		}
 	}
 	return c
+}
+
+// shareOf parses a fraction of Word's, such as "25%", "16384f", or a plain number of which whole is all.
+func shareOf(text string, whole float64) (share float64, isGiven bool) {
+	digits := strings.TrimRight(text, "f%")
+	share, err := strconv.ParseFloat(digits, 64)
+	return share / cmp.Or(map[string]float64{"f": 65536, "%": 100}[text[len(digits):]], whole), err == nil
 }
 
 // withCrop returns an address for the visible part of a picture. A document can show several parts of one file.

@@ -20,7 +20,7 @@ const (
 	tablesOfContents = "#toc #TOC #markdown-toc #dw__toc .toc-macro .MsoToc1 .MsoToc2 .MsoToc3 .MsoToc4"
 )
 
-// readHTML reads what a page's elements and their own attributes say. It reads no style sheet and runs no script.
+// readHTML reads what a page's elements and their own attributes say. It reads only the style rules that hide, and runs no script.
 func (d *draft) readHTML(f *folder, text string) error {
 	text, err := d.readFrontMatter(text)
 	if err != nil {
@@ -38,6 +38,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 	}
 	d.expect(d.body, unseenInHTML, "")
 	d.readHead(f, root)
+	d.markHiddenByRules(root)
 	d.readOrigin(root, text)
 	d.removeControls(root)
 	d.Title = cmp.Or(d.Title, textOf(find(root, "#firstHeading #title-text .gh-header-title")))
@@ -47,6 +48,7 @@ func (d *draft) readHTML(f *folder, text string) error {
 	d.readConfluencePage(root)
 	d.readOldConfluencePage()
 	d.readWordPage()
+	d.omitCovered(f, root)
 	if d.fromConfluence {
 		d.body = cmp.Or(find(d.body, "#main-content"), d.body)
 	} else {

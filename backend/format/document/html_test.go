@@ -186,11 +186,6 @@ func TestRolesAndHighlightedCodeKeepTheirStructure(t *testing.T) {
 	expect(t, read(t, "a.html", "<math alttext=1/2><mfrac><mn>1</mn><mn>2</mn></mfrac></math>"), "1/2", formulas)
 }
 
-func TestAnArrowThatWordSavedApartFromItsPictureIsReported(t *testing.T) {
-	expect(t, read(t, "a.htm", "<p><span style='mso-ignore:vglayout;position:absolute'><img src=1.png></span><img src=2.png>",
-		"1.png", png, "2.png", png), "![](/f/1.png)![](/f/2.png)", markersMoved)
-}
-
 func TestProseInAWrapperForCodeStaysProse(t *testing.T) {
 	expect(t, read(t, "a.html", `<p>Read this.<div class=container><div class=line><code>ls</code><h2>Next</h2><p>Ask us.</div></div>`),
 		"Read this.\n`ls`\n## Next\nAsk us.")

@@ -66,7 +66,7 @@ var (
 		"Shapes, charts or embedded media are not shown. Add them as pictures if you need them.")
 	formulas     = i18n.T("document.formulas", "Equations were converted to plain text. Compare them with the original.")
 	markersMoved = i18n.T("document.markersMoved",
-		"Pictures, shapes and text boxes are not laid on top of each other. Check that nothing confidential was covered by one of them.")
+		"Arrows, frames and other shapes are not drawn on pictures. Check that the imported pictures reveal nothing confidential.")
 	marginPictureRemoved = i18n.T("document.marginPictureRemoved", "A picture in the header or footer was left out.")
 	hiddenText           = i18n.T("document.hiddenText", "Hidden text was left out.")
 	moreWarnings         = i18n.T("document.moreWarnings", "Further warnings are not listed. Compare the page with the original.")
@@ -96,6 +96,12 @@ var chartAsTable = i18n.T("document.chartAsTable", "Charts became tables of thei
 func shapeRemoved(words string) i18n.Text {
 	return i18n.T("document.shapeRemoved",
 		"A shape or diagram at or below “{{.text}}” is not shown. Add it as a picture if you need it.", "text", words)
+}
+
+func pictureCovered(words string) i18n.Text {
+	return i18n.T("document.pictureCovered",
+		"A picture at or below “{{.text}}” was left out, because a shape may hide part of it. "+
+			"Save the picture together with the shape, for example as a screenshot, and insert that.", "text", words)
 }
 
 var highlightsRemoved = i18n.T("document.highlightsRemoved", "Highlighted text was kept without its colour.")

@@ -25,13 +25,14 @@ type word struct {
 	fields      []*field             // the open ones, the innermost last
 	notes       []string             // in the order of their first reference, such as "footnote2"
 	noteNumbers map[string]int
-	boxes       []*html.Node // the text boxes of the current paragraph
-	below       []*html.Node // its floating pictures, and the tables that stand for its charts
-	losesShape  bool         // it has a shape that cannot be shown
-	inMargin    bool         // a header or footer is being read, whose shapes only decorate the page
-	place       string       // the first words of the last paragraph that has any
-	titles      []*html.Node // the paragraphs in the style of a title
-	err         error        // why the first unreadable part failed
+	covered     map[*html.Node]bool // the pictures that something may cover
+	boxes       []*html.Node        // the text boxes of the current paragraph
+	below       []*html.Node        // its floating pictures, and the tables that stand for its charts
+	losesShape  bool                // it has a shape that cannot be shown
+	inMargin    bool                // a header or footer is being read, whose shapes only decorate the page
+	place       string              // the first words of the last paragraph that has any
+	titles      []*html.Node        // the paragraphs in the style of a title
+	err         error               // why the first unreadable part failed
 }
 
 // relation is the path of another part, or an address outside the file.
@@ -45,7 +46,7 @@ func (r *reader) readWord(d *draft, content []byte) error {
 	if err != nil {
 		return err
 	}
-	w := &word{draft: d, reader: r, entries: map[string]*zip.File{}, noteNumbers: map[string]int{}}
+	w := &word{draft: d, reader: r, entries: map[string]*zip.File{}, noteNumbers: map[string]int{}, covered: map[*html.Node]bool{}}
 	for _, entry := range entries {
 		w.entries[fold(within("", entry.Name))] = entry
 	}
@@ -60,6 +61,7 @@ func (r *reader) readWord(d *draft, content []byte) error {
 		w.part(cmp.Or(w.related("numbering"), "word/numbering.xml")))
 	d.body = element("body")
 	w.expect(body, unseenInWord, "t")
+	w.markCovered(body)
 	w.blocks(d.body, body)
 	w.takeTitle()
 	continueItems(d.body)
@@ -175,6 +177,7 @@ func (w *word) appendNotes() {
 		if item, note := add(list, "li"), notes[w.notes[at]]; note != nil {
 			w.relations, w.fields = relations[note.Data], nil
 			w.expect(note, unseenInWord, "t")
+			w.markCovered(note)
 			w.blocks(item, note)
 		}
 	}
@@ -192,11 +195,7 @@ func (w *word) parts(parent *html.Node) (found []*html.Node) {
 			w.warn(trackedChanges)
 			w.excuse(findAll(node, "t")...)
 		case is(node, "AlternateContent"):
-			choice := child(node, "Choice")
-			if find(choice, "t blip wsp") == nil {
-				choice = cmp.Or(child(node, "Fallback"), choice)
-			}
-			found = append(found, w.parts(choice)...)
+			found = append(found, w.parts(alternativeIn(node))...)
 		case is(node, "ins moveTo sdt sdtContent customXml smartTag"):
 			found = append(found, w.parts(node)...)
 		default:
@@ -204,6 +203,15 @@ func (w *word) parts(parent *html.Node) (found []*html.Node) {
 		}
 	}
 	return found
+}
+
+// alternativeIn returns the version of some content that can be converted.
+func alternativeIn(node *html.Node) *html.Node {
+	choice := child(node, "Choice")
+	if find(choice, "t blip wsp") == nil {
+		return cmp.Or(child(node, "Fallback"), choice)
+	}
+	return choice
 }
 
 func (w *word) blocks(into, parent *html.Node) {

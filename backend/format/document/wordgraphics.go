@@ -13,7 +13,7 @@ import (
 )
 
 // legacyShapes are the elements of VML, in which Word 2007 and documents in compatibility mode store drawings.
-const legacyShapes = "shape rect roundrect oval line group"
+const legacyShapes = "shape rect roundrect oval line polyline image group"
 
 // graphic converts a drawing or an embedded object. Shapes are not drawn, and a floating picture follows its paragraph.
 func (w *word) graphic(into, node *html.Node) {
@@ -46,7 +46,11 @@ func (w *word) drawing(into, parent *html.Node, description string) {
 		switch node.Data {
 		case "blip", "imagedata":
 			id := cmp.Or(attribute(node, "embed"), attribute(node, "link"), attribute(node, "id"))
-			if id != "" && !isSpacer(w.embedded[w.address(id)].Content) {
+			switch {
+			case id == "" || isSpacer(w.embedded[w.address(id)].Content):
+			case w.covered[node]:
+				w.reportCovered(w.place)
+			default:
 				add(into, "img", "src", w.withCrop(w.address(id), cropOf(node)), "alt", description, "width", widthInWord(node))
 			}
 		case "chart":
@@ -115,7 +119,7 @@ func (w *word) reportShapes(p *html.Node) {
 	w.losesShape = false
 }
 
-// reportOverlaps warns if a picture and another object can lie on each other, because authors hide confidential parts in that way.
+// reportOverlaps warns if an imported picture may have lost its marks, or a cover that is anchored too far away to be recognised.
 func (w *word) reportOverlaps(body *html.Node) {
 	graphics := slices.DeleteFunc(findAll(body, "drawing pict object"), func(node *html.Node) bool { return is(node.Parent, "Fallback") })
 	isLayered := len(graphics) > 1 && slices.ContainsFunc(graphics, floats) || find(body, "wgp wpc group") != nil
