@@ -189,7 +189,7 @@ func (t *Table) settleUnits() error {
 				suggested = "days"
 			}
 		case field.Type == record.TypeInteger && len(unitsFor(field)) > 1, field.Name == asset.FieldWarrantyUntil && values.Most(isDigits):
-			units, suggested = unitsFor(field), unitBySize(field, values)
+			units, suggested = unitsFor(field), t.unitBySize(field, i)
 			if known = cmp.Or(unitInHeading(field, heading), t.preset.Unit(heading)); known == "" &&
 				(suggested == "" || t.isTrusted(t.kind)) {
 				known = cmp.Or(suggested, unitOf(field))

@@ -153,7 +153,8 @@ func (t *Table) askAboutHeadings(rows *tabular.Table) {
 	}
 	isMapped := func(heading string) bool { return t.Mapping.Fields[heading]+t.options.Chosen[heading] != "" }
 	known, filled := countKnownHeadings(rows.Headings)
-	isCertain := known > 1 || known == filled || slices.ContainsFunc(rows.Headings, isMapped)
+	isCertain := known > 1 || known == filled || vocabulary.PresetOf(rows.Headings).Name != "" ||
+		slices.ContainsFunc(rows.Headings, isMapped)
 	switch likelier := likelierHeaderRow(rows); {
 	case t.Mapping.Headings != "", isCertain, likelier == "" && known > 0 && !slices.ContainsFunc(rows.Headings, isValue):
 		t.addQuestion(QuestionHeadings, cmp.Or(t.Mapping.Headings, headingsPresent), choices...)

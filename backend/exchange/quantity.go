@@ -10,7 +10,6 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
@@ -152,24 +151,32 @@ func unitInHeading(field record.Definition, heading string) string {
 	return ""
 }
 
-// unitBySize suggests the unit of bare numbers that are too large for their field's own, and otherwise "".
-func unitBySize(field record.Definition, values shape.Column) string {
-	reach := func(least int64) bool {
-		return values.Most(func(value string) bool {
-			n, _ := parseInteger(value)
-			return n >= least
-		})
+// unitBySize suggests a unit if some bare numbers are too large for their field's own, and otherwise returns "".
+func (t *Table) unitBySize(field record.Definition, column int) string {
+	var sizes []int64
+	for _, value := range t.sample.columns[column] {
+		if n, isBare := parseInteger(t.withEvidentFraction(column, value)); isBare {
+			sizes = append(sizes, n)
+		}
 	}
-	switch {
-	case field.Name != fieldMemory && field.Name != "own_disk":
-	case reach(1 << 29):
-		return "b"
-	case field.Name == fieldMemory && reach(4_000_000):
-		return "kb"
-	case field.Name == fieldMemory && reach(2000), reach(30_000):
-		return "mb"
+	if len(sizes) == 0 || field.Name != fieldMemory && field.Name != "own_disk" {
+		return ""
 	}
-	return ""
+	unitFor := func(size int64) string {
+		switch {
+		case size >= 1<<29:
+			return "b"
+		case field.Name == fieldMemory && size >= 4_000_000:
+			return "kb"
+		case field.Name == fieldMemory && size >= 2000, size >= 30_000:
+			return "mb"
+		}
+		return ""
+	}
+	if slices.Sort(sizes); unitFor(sizes[len(sizes)-1]) == "" {
+		return ""
+	}
+	return cmp.Or(unitFor(sizes[(len(sizes)-1)/2]), unitOf(field))
 }
 
 // unitsFor returns the units that convert into that of a field.

@@ -85,6 +85,16 @@ func (m *TableMapping) checkAnswers() error {
 			return err
 		}
 	}
+	for _, about := range slices.Sorted(maps.Values(symbolQuestions)) {
+		if answer := *m.answerTo(about); answer != "" && !money.IsCode(money.Code(answer)) {
+			return invalidAnswerError(about, answer, "EUR", "USD")
+		}
+	}
+	if m.HeaderLine() <= 0 {
+		if err := checkAnswer(QuestionHeadings, m.Headings, []string{headingsPresent, HeadingsAbsent, "2"}); err != nil {
+			return err
+		}
+	}
 	return checkRatingsAnswer(m.Ratings)
 }
 

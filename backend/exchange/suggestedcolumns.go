@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -63,12 +64,13 @@ func (t *Table) suggestColumns(kind *record.Kind) *suggestion {
 		for i := 0; i < len(t.Headings) && vocabulary.HasNouns(kind.Name); i++ {
 			s.readHeading(i, mayGuess && !s.isTrusted)
 		}
+		s.mapAnnualCostToPrice()
 	}
 	for i := range t.Headings {
 		s.resolveCompetition(i)
 	}
-	s.mapKeyToEmployeeNumber()
-	s.mapAnnualCostToPrice()
+	s.preferNameParts()
+	s.doubtAddressOfRequester()
 	s.mapAddressToRequester()
 	return s
 }
@@ -89,18 +91,21 @@ func (s *suggestion) doubt(heading, reason string) {
 func (s *suggestion) chooseKey() {
 	t := s.table
 	isNumbered := s.kind.Name != asset.Asset && (!isKnownByName(s.kind) || s.kind.Name == licence.Licence)
+	titles, mayReplace := len(t.valuesOf(s.Fields, s.kind.Title).Distinct()), s.Key == ""
 	for i, heading := range t.Headings {
 		values, field := t.sample.columns[i], s.Fields[heading]
-		isIdentifier := vocabulary.IsIdentifier(s.kind.Name, heading)
+		isIdentifier := vocabulary.IsIdentifier(s.kind.Name, heading) && len(values) > 0
 		mayRepeat := s.kind.Name == contract.Contract && values.Most(shape.HasDigit) // A contract may have a row for each share.
+		repeats := len(values) > fewRows && !mayRepeat && 4*len(values.Distinct()) < 3*cmp.Or(titles, len(values))
+		isOpaque := values.All(shape.IsGUID)
+		identifiesDevice := s.kind.Name == asset.Asset && isOpaque && !s.mapsAnyOf(asset.FieldTag, asset.FieldSerial)
 		switch {
-		case heading == s.Key && field == "" && len(values) > fewRows && !values.IsUnique() && !mayRepeat && !s.isTrusted &&
-			4*len(values.Distinct()) < 3*len(t.valuesOf(s.Fields, s.kind.Title).Distinct()):
+		case heading == s.Key && field == "" && repeats && !values.IsUnique() && !s.isTrusted:
 			s.Key = ""
 			s.doubt(heading, DoubtValues)
-		case s.Key == "" && isNumbered && (field == "" || i == 0 && field == record.FieldLinks) && (values.IsUnique() || mayRepeat) &&
-			(isIdentifier || i == 0 && t.holdsNumbersOf(s.kind.Name, i)):
-			s.Key = heading
+		case mayReplace && (isNumbered || identifiesDevice) && (field == "" || field == record.FieldLinks) &&
+			(values.IsUnique() || !repeats && values.Most(shape.HasDigit)) && (isIdentifier || i == 0 && t.holdsNumbersOf(s.kind.Name, i)):
+			s.Key, mayReplace = heading, isOpaque && isNumbered // A number that people quote is better than a database's id.
 			s.set(heading, "")
 		case s.kind.Name == asset.Asset && field == "" && (heading == s.Key || isIdentifier) && !s.mapsAnyOf(asset.FieldTag) &&
 			t.isFreeForm(s.kind) && values.IsUnique() &&
@@ -117,11 +122,13 @@ func (s *suggestion) testValues(column int) {
 	if name == "" || len(values) == 0 {
 		return
 	}
-	if vocabulary.IsAmbiguous(s.kind.Name, heading) && !isFieldOf(s.kind, heading) {
+	mayBeTitle := name == trait.FieldCaller && vocabulary.Joined(heading) == "name" && !s.mapsAnyOf(s.kind.Title)
+	if mayBeTitle || vocabulary.IsAmbiguous(s.kind.Name, heading) && !isFieldOf(s.kind, heading) {
 		s.doubt(heading, DoubtAmbiguous)
 	}
 	other := vocabulary.OtherMeaning(name, heading)
-	if other != "" && !t.suits(s.kind, name, column) && t.suits(s.kind, other, column) && !s.mapsAnyOf(other) {
+	if _, isPreset := s.preset.Field(heading); other != "" && !isPreset &&
+		!t.suits(s.kind, name, column) && t.suits(s.kind, other, column) && !s.mapsAnyOf(other) {
 		if s.set(heading, other); name == s.kind.Title && other != record.FieldLinks {
 			s.doubt(heading, DoubtValues)
 		}
@@ -146,6 +153,7 @@ func (s *suggestion) readHeading(column int, mayGuess bool) {
 		return
 	}
 	words, subject := t.sample.words[column], len(vocabulary.Words(vocabulary.WithoutRemark(heading)))
+	isContested := false
 	for length := min(len(words), subject); length > 0 && len(words) <= wordsMax; length-- {
 		for start := 0; start+length <= subject; start++ {
 			before, phrase, after := words[:start], strings.Join(words[start:start+length], " "), words[start+length:]
@@ -162,9 +170,22 @@ func (s *suggestion) readHeading(column int, mayGuess bool) {
 					}
 					return
 				}
+				if isUnderstood && mayGuess && takesOneValue(s.kind, name) && !s.isNamedOutright(name) && t.suits(s.kind, name, column) {
+					isContested = true
+				}
 			}
 		}
 	}
+	if isContested {
+		s.doubt(heading, DoubtCompeting)
+	}
+}
+
+// isNamedOutright reports whether a field has a column whose whole heading names it.
+func (s *suggestion) isNamedOutright(name string) bool {
+	return slices.ContainsFunc(s.table.Headings, func(heading string) bool {
+		return s.Fields[heading] == name && fieldForHeading(s.kind, heading) != ""
+	})
 }
 
 // fieldsInHeading returns the fields that a phrase may name between the other words of its heading. Access never rests on such a reading.
@@ -183,10 +204,13 @@ func (s *suggestion) fieldsInHeading(phrase string, before, after []string) []st
 	})
 }
 
-// isFree reports whether a field has room for a column beside those that are mapped to it and have values.
+// isFree reports whether a field has room for a column beside those that are mapped to it, have values and are unambiguous.
 func (s *suggestion) isFree(column int, name string) bool {
+	if isArticleText(s.kind, name) {
+		return true
+	}
 	for i, heading := range s.table.Headings {
-		if s.Fields[heading] == name && len(s.table.sample.columns[i]) > 0 &&
+		if s.Fields[heading] == name && len(s.table.sample.columns[i]) > 0 && s.doubts[heading] != DoubtAmbiguous &&
 			(!takesOneValue(s.kind, name) && s.table.partOf(i) == s.table.partOf(column) || s.table.compete(s.kind, name, i, column)) {
 			return false
 		}
@@ -205,7 +229,7 @@ func (s *suggestion) resolveCompetition(column int) {
 	for i := 0; i < column && name != "" && !s.isTrusted && !isRanked(column); i++ {
 		if other := t.Headings[i]; s.Fields[other] == name && !isRanked(i) && t.compete(s.kind, name, i, column) {
 			switch {
-			case isFieldOf(s.kind, heading) && !isFieldOf(s.kind, other):
+			case isFieldOf(s.kind, heading) && !isFieldOf(s.kind, other), s.doubts[other] == DoubtAmbiguous && s.doubts[heading] == "":
 				s.set(other, "")
 				delete(s.doubts, other)
 				continue
@@ -240,10 +264,49 @@ func (s *suggestion) mapAnnualCostToPrice() {
 	}
 }
 
-// certainColumns counts the columns that speak for the kind.
+// preferNameParts names people by their first and last names if the column of whole names only repeats their logins.
+func (s *suggestion) preferNameParts() {
+	t := s.table
+	logins := t.valuesOf(s.Fields, identity.FieldLogin)
+	if len(logins) == 0 || !slices.ContainsFunc(t.Headings, vocabulary.IsNamePart) ||
+		!slices.Equal(logins, t.valuesOf(s.Fields, identity.FieldTitle)) {
+		return
+	}
+	for _, heading := range t.Headings {
+		if vocabulary.IsNamePart(heading) {
+			s.set(heading, identity.FieldTitle)
+		} else if s.Fields[heading] == identity.FieldTitle {
+			s.set(heading, "")
+		}
+	}
+}
+
+// doubtAddressOfRequester withdraws a column of addresses that may belong to the person who opened a ticket for somebody else.
+func (s *suggestion) doubtAddressOfRequester() {
+	people := slices.DeleteFunc(slices.Clone(s.table.Headings), func(heading string) bool {
+		return s.Fields[heading] != trait.FieldCaller && !slices.Contains(vocabulary.WeakHeadings(s.Kind, heading), trait.FieldCaller)
+	})
+	recipient := slices.IndexFunc(people, vocabulary.IsPreferred)
+	for _, heading := range s.table.Headings {
+		if len(people) > 1 && recipient >= 0 && s.Fields[heading] == vocabulary.CallerAddress &&
+			!strings.HasPrefix(vocabulary.Joined(heading), vocabulary.Joined(people[recipient])) {
+			s.set(heading, "")
+			s.doubt(heading, DoubtAmbiguous)
+		}
+	}
+}
+
+// certainColumns counts the columns that speak for the kind. Any kind can have a key, the parts of an address count once, and an
+// empty column counts only by its label.
 func (s *suggestion) certainColumns() (count int) {
-	for heading, field := range s.Fields {
-		if s.doubts[heading] == "" && (field == s.kind.Title || !vocabulary.IsFallback(s.Kind, heading)) {
+	isAddress := func(heading string) bool { return s.Fields[heading] == identity.FieldAddress }
+	for i, heading := range s.table.Headings {
+		switch field := s.Fields[heading]; {
+		case field == "", s.doubts[heading] != "", slices.Index(s.table.Headings, heading) < i:
+		case field == identity.FieldAddress && slices.ContainsFunc(s.table.Headings[:i], isAddress):
+		case field != s.kind.Title && vocabulary.IsFallback(s.Kind, heading):
+		case heading == s.Key && fieldForHeading(s.kind, heading) != field:
+		case len(s.table.sample.columns[i]) > 0 || len(s.table.sample.ahead) == 0 || isFieldOf(s.kind, heading):
 			count++
 		}
 	}
@@ -279,6 +342,7 @@ func (t *Table) settleColumns() {
 	isSuggested := t.Mapping.Fields == nil
 	if t.Mapping.Fields, t.Doubts = maps.Clone(t.Mapping.Fields), map[string]string{}; isSuggested {
 		suggested := t.suggestColumns(t.kind)
+		suggested.mapKeyToEmployeeNumber() // It must not speak for the kind.
 		if t.Mapping.Fields, t.Doubts = suggested.Fields, suggested.doubts; t.Mapping.Key == "" && !t.options.HasNoKey {
 			t.Mapping.Key = suggested.Key
 		}
@@ -320,7 +384,8 @@ func (t *Table) applyChosenColumns() {
 			t.Mapping.Fields[heading] = name
 		}
 		for n, other := range t.Headings {
-			replacesPart := t.partOf(i) == vocabulary.Whole && t.partOf(n).IsOfName() && t.sample.columns[i].Most(hasSpace)
+			replacesPart := t.partOf(i) == vocabulary.Whole && t.partOf(n).IsOfName() && t.sample.columns[i].Most(hasSpace) ||
+				t.partOf(i).IsOfName() && t.partOf(n) == vocabulary.Whole && t.hasChosenNameParts(name)
 			if _, stays := t.chosenField(other); !stays && name != "" && t.FieldOf(other) == name &&
 				(t.compete(t.kind, name, i, n) || replacesPart) {
 				maps.DeleteFunc(t.Mapping.Fields, func(mapped, _ string) bool { return t.spells(mapped, other) })
@@ -331,6 +396,17 @@ func (t *Table) applyChosenColumns() {
 	if t.Mapping.Key != "" {
 		maps.DeleteFunc(t.Doubts, func(heading, _ string) bool { return t.spells(t.Mapping.Key, heading) && t.FieldOf(heading) == "" })
 	}
+}
+
+// hasChosenNameParts reports whether the user has chosen columns of both first and last names for a field.
+func (t *Table) hasChosenNameParts(name string) bool {
+	parts := map[vocabulary.Part]bool{}
+	for heading, field := range t.options.Chosen {
+		if field == name {
+			parts[vocabulary.PartOf(t.Tool, heading)] = true
+		}
+	}
+	return parts[vocabulary.Given] && parts[vocabulary.Surname]
 }
 
 func hasSpace(text string) bool { return strings.Contains(text, " ") }
@@ -348,7 +424,8 @@ func (t *Table) compete(kind *record.Kind, name string, a, b int) bool {
 	case t.Headings[a] == t.Headings[b] || !takesOneValue(kind, name):
 		return false
 	case holdsPerson(kind, field):
-		return t.partOf(a) == t.partOf(b) && t.sample.columns[a].Most(shape.IsEmail) == t.sample.columns[b].Most(shape.IsEmail)
+		return t.partOf(a) == t.partOf(b) && t.sample.columns[a].Most(shape.IsEmail) == t.sample.columns[b].Most(shape.IsEmail) &&
+			vocabulary.IsPrincipalName(t.Headings[a]) == vocabulary.IsPrincipalName(t.Headings[b])
 	case field.Type == record.TypeInstant || isLifecycleTime(name):
 		return t.holdsTimesOfDay(a) == t.holdsTimesOfDay(b)
 	}

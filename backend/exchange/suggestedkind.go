@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/supply"
 	"holdfast/backend/itsm/catalog"
+	"holdfast/backend/itsm/contract/licence"
 	"holdfast/backend/itsm/contract/supplier"
 	"holdfast/backend/itsm/ticket"
 )
@@ -27,11 +28,15 @@ var commonKinds = []string{
 	ticket.Incident, identity.Person, asset.Asset, supply.Supply, identity.Location, supplier.Supplier, identity.Team, catalog.Service,
 }
 
-// tellingFields decide for a common kind against others that have fields for as many columns.
+// tellingFields decide for a kind against others that have fields for as many columns.
 var tellingFields = map[string][]string{
 	ticket.Incident: {trait.FieldPriority, trait.FieldUrgency, trait.FieldCaller, trait.FieldAssignee, trait.FieldResolvedAt},
-	identity.Person: {identity.FieldEmail, identity.FieldLogin, identity.FieldDepartment, identity.FieldEmployeeNumber},
+	identity.Person: {
+		identity.FieldEmail, identity.FieldLogin, identity.FieldDepartment, identity.FieldEmployeeNumber, identity.FieldJobTitle,
+	},
 	asset.Asset:     {asset.FieldTag, asset.FieldSerial, asset.FieldModel, asset.FieldClass},
+	supply.Supply:   {supply.FieldQuantity},
+	licence.Licence: {licence.FieldSeats},
 }
 
 // chooseKind sets the mapping's kind, or suggests one. A mapping that was saved for the same headings keeps its kind, unless the table
@@ -66,7 +71,8 @@ func (t *Table) chooseKind() {
 	t.Questions = append(t.Questions, question)
 }
 
-// rankKinds returns a suggestion for each importable kind, the best first. A kind after which the table is named may fit one column less.
+// rankKinds returns a suggestion for each importable kind, the best first. A kind after which the table is named may fit one column less,
+// and one that other tools seldom list must fit one more.
 func (t *Table) rankKinds(named []string) (ranked []*suggestion) {
 	for i := range t.kinds {
 		if kind := &t.kinds[i]; IsImportable(kind) {
@@ -80,6 +86,9 @@ func (t *Table) rankKinds(named []string) (ranked []*suggestion) {
 		}
 		if slices.Contains(named, s.Kind) {
 			points += 6
+		}
+		if !vocabulary.HasNouns(s.Kind) {
+			points -= 4
 		}
 		if s.mapsAnyOf(tellingFields[s.Kind]...) {
 			points++
@@ -98,13 +107,34 @@ func (t *Table) isEvident(ranked []*suggestion, named []string) bool {
 	if !best.namesRecords() || 2*len(best.Fields) < len(t.Headings) && count < enoughColumns && best.preset.Name == "" {
 		return false
 	}
-	tells := func(s *suggestion) bool {
-		return s.mapsAnyOf(tellingFields[s.Kind]...) || s.Kind == ticket.Incident && s.mapsAnyOf(trait.FieldTitle) && s.takesAllColumns()
-	}
-	return slices.Contains(named, best.Kind) || !slices.ContainsFunc(ranked[1:], func(other *suggestion) bool {
+	isRival := func(other *suggestion) bool {
 		isNamed := slices.Contains(named, other.Kind) && 2*other.certainColumns() > count
-		return other.namesRecords() && (isNamed || other.certainColumns() >= count && (!tells(best) || tells(other)))
-	}) && (count > 1 || tells(best))
+		return other.namesRecords() && (isNamed || other.rivals(best))
+	}
+	return slices.Contains(named, best.Kind) || (count > 1 || best.tells()) && !slices.ContainsFunc(ranked[1:], isRival)
+}
+
+// tells reports whether a suggestion has a field that is typical of its kind.
+func (s *suggestion) tells() bool {
+	return s.mapsAnyOf(tellingFields[s.Kind]...) || s.Kind == ticket.Incident && s.mapsAnyOf(trait.FieldTitle) && s.takesAllColumns()
+}
+
+// rivals reports whether a suggestion may be right although another ranks higher.
+func (s *suggestion) rivals(best *suggestion) bool {
+	usesOmitted := func(fields ...string) bool {
+		return slices.ContainsFunc(s.table.Headings, func(heading string) bool {
+			return slices.Contains(fields, s.Fields[heading]) && best.Fields[heading] == ""
+		})
+	}
+	switch lead := best.certainColumns() - s.certainColumns(); {
+	case lead <= 0:
+		return !best.tells() || usesOmitted(s.kind.Title) || s.tells() && (s.takesAllColumns() || !best.takesAllColumns())
+	case lead == 1 && s.Kind == ticket.Incident && best.Kind == identity.Person: // Tickets have names and departments too.
+		return usesOmitted(trait.FieldPriority) || slices.ContainsFunc(s.table.Headings, func(heading string) bool {
+			return s.Fields[heading] == trait.FieldTitle && best.Fields[heading] == identity.FieldTitle
+		})
+	}
+	return false
 }
 
 // statedKind returns the kind that a table states by its numbers, or as Holdfast's exports do, or "".

@@ -294,6 +294,9 @@ func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.loginsAreAddresses, t.mixesNumbers = t.lacksAddresses(), t.isNumberedByKind()
 	t.accountColumns, t.idColumns = t.findAccountColumns(), t.findIDColumns()
 	t.subject, t.sharesNumbers = t.findSubjectColumns(), t.mayShareNumbers()
+	if t.subject.isEmployeeNumber { // The column has no field, but its values are stored with the people.
+		t.misfits[t.subject.identifier] = ""
+	}
 	return nil
 }
 
@@ -355,8 +358,11 @@ func (t *Table) cellOf(cells []string, target string) string {
 	return ""
 }
 
-// columnPrecedence returns 1 for a column that outranks others mapped to the same field, -1 for a fallback column, and otherwise 0.
+// columnPrecedence is positive for a column that outranks others mapped to the same field, and negative for a fallback column.
 func (t *Table) columnPrecedence(headings []string, column int) int {
+	if t.targets[column] == trait.FieldCaller && vocabulary.Joined(headings[column]) == trait.FieldCaller {
+		return 2
+	}
 	if vocabulary.IsPreferred(headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
 	}

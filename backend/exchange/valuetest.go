@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/contract"
+	"holdfast/backend/itsm/governance"
 )
 
 // fewRows is the size up to which a table's values are too few to show a pattern.
@@ -42,7 +43,15 @@ func (t *Table) valueTest(kind *record.Kind, name string, column int) func(strin
 	case field.Type == record.TypeRef && field.Target == identity.Person:
 		return func(value string) bool { return isKnown(value) || isName(value) && !shape.IsUnitOrRole(value) }
 	case name == kind.Title && kind.Name == identity.Person:
-		return func(value string) bool { return isName(value) && !endsInLegalForm(value) }
+		return func(value string) bool { return isName(value) && !endsInLegalForm(value) && !shape.IsCode(value) }
+	case name == identity.FieldSite && kind.Name == identity.Person: // Another organisation's sites are written as their codes.
+		return func(value string) bool {
+			return value == strings.ToUpper(value) || len(t.options.Directory.Match(identity.Site, value)) > 0
+		}
+	case name == asset.FieldModel, name == asset.FieldManufacturer, name == identity.FieldDepartment:
+		return func(value string) bool { return !shape.IsGUID(value) && !isYesOrNo(value) }
+	case name == governance.FieldEffect:
+		return isName
 	case name == kind.Title && kind.Name == asset.Asset:
 		return func(value string) bool {
 			return !t.isKnownPerson(value) && !(shape.MentionsGivenName(value) && shape.IsFullName(value))

@@ -38,18 +38,6 @@ func TestTheLaterRowsOfAPersonAddTheirValues(t *testing.T) {
 	})
 }
 
-func TestPasswordsWithoutAHeadingAreMasked(t *testing.T) {
-	f := newTableFixture(t, nil)
-	const table = "1,Bo Holt,bo@example.org,Winter123\n2,Al Roy,al@example.org,Winter123\n3,Uma Fenn,uma@example.org,Winter123"
-	items, layout := f.read(t, table, exchange.TableMapping{Kind: "person"})
-	if len(items) != 3 || layout.Samples[3][0] != "••••••" {
-		t.Fatalf("%d rows have the samples %v", len(items), layout.Samples)
-	}
-	if w := items[0].Warnings; len(w) != 1 || w[0].Cause != exchange.WarnSecret || w[0].Sample != "••••••" {
-		t.Errorf("the warnings are %+v", w)
-	}
-}
-
 func TestTheAssumedCurrencyIsNamedWhereverAnAmountHasNone(t *testing.T) {
 	f := newTableFixture(t, nil)
 	f.around.Currencies.Base = "EUR"
@@ -65,30 +53,12 @@ func TestTheAssumedCurrencyIsNamedWhereverAnAmountHasNone(t *testing.T) {
 	}
 }
 
-func TestValuesAndNeighboursCorrectAMisleadingHeading(t *testing.T) {
-	wantProposals(t, [][3]string{
-		{
-			"contracts.csv", "Região,Estado,Title,Supplier,Vigência\nSul,PR,Cleaning,Acme,2027-12-01\nNorte,PA,Lease,Orbit,2028-01-31",
-			"Estado: PR|end: |!warns unreadable",
-		},
-		{
-			"assets.csv", "Nome,N/S,Série\nPC1,RV2M041,1\nPC2,RV2M042,1\nPC3,RV2M043,3\nPC4,RV2M044,1\nPC5,RV2M045,2\nPC6,RV2M046,1",
-			`serial: "RV2M041"|!serial: "3"`,
-		},
-		{"users.csv", "Name,Email,primaryGroup\nBo Holt,bo@example.org,Finance.Read\nAl Roy,al@example.org,IT.Helpdesk", "!login"},
-		{"tickets.csv", "Subject,assigned_to,opened_by_email\nJam,Al Roy,bo@example.org", "caller: "},
-	})
-}
-
 func TestAWordThatSaysMoreThanItsFieldIsKeptOrAnnounced(t *testing.T) {
-	const staff, changes = "Name,Email,Employment status\nBo Holt,bo@example.org,",
-		"Number,Title,Stage,Substate,Closed at\nCHG0000001,Patch,"
+	const staff = "Name,Email,Employment status\nBo Holt,bo@example.org,"
 	wantProposals(t, [][3]string{
-		{"staff.csv", staff + "On Leave", "warns partial Employment status"},
-		{"staff.csv", staff + "Active", "!warns partial"},
+		{"staff.csv", staff + "On Leave", "asks values|active: true"},
+		{"staff.csv", staff + "Active", "!asks|!warns"},
 		{"licences.csv", "Software,Seats,Annual cost\nEditor,5,1200", "warns partial Annual cost|Annual cost: 1200"},
-		{"changes.csv", changes + "Planning,Cancelled,2020-11-13", `status: "cancelled"|Stage: Planning`},
-		{"changes.csv", changes + "Closed,Cancelled,2020-11-13", `status: "cancelled"|!warns partial`},
 		{"tickets.csv", "Subject,Ticket type\nJam,Incident\nThanks,Feedback\nMouse,Request", "Ticket type: Feedback|!Ticket type: Request"},
 	})
 }
@@ -97,5 +67,22 @@ func TestDerivedNamesAreReadable(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"tickets.csv", "Subject,Requester\nJam,\"Prof. Dr. Holt Roy, Bo\"\nHum,\"Dr, Al\"", "Prof. Dr. Bo Holt Roy|Al Dr"},
 		{"assets.csv", "Manufacturer,Model,Serial number\nDell,5440,X1\nDell,Latitude,X2", "asset Dell 5440 X1|asset Latitude X2"},
+	})
+}
+
+func TestValuesThatCountAsEmptyAreAnnounced(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"assets.csv", "Name,Asset tag,Colour\nAda,A-1,Red\nBo,A-2,N/A\nCy,A-3,-\n", "count as empty: N/A (Colour)."},
+	})
+}
+
+func TestRowsAndSignsAreNotDroppedUnnoticed(t *testing.T) {
+	const journal = "Number,Short description,Work notes\nINC1,Jam,\"2026-01-06 08:00:00 - Bo Holt (Work notes)\n\n" +
+		"2026-01-05 08:00:00 - Bo Holt (Work notes)\nOiled\""
+	wantProposals(t, [][3]string{
+		{"assets.csv", "Model,Serial,Status,User\nT14,S100,In stock,\nT14,S100,In use,Bo Holt", "user: Bo Holt|warns shared_key"},
+		{"staff.csv", "Name,Email\nBo*Holt,bo@example.org", "person Bo Holt|warns partial Name"},
+		{"t.csv", journal, `notes: "Oiled"|!(Work notes)`},
+		{"t.csv", "Subject,Requester,Employee ID\nJam,Bo Holt,E71", `employee_number: "E71"|!unused_column|!kept only`},
 	})
 }

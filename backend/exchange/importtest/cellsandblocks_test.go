@@ -64,7 +64,7 @@ func TestRowsWithAMergedTitleOrKeyAreOneRecord(t *testing.T) {
 		{
 			mergedWorkbook(t, "A2", "A4", headings, "Jam,Tray,,Roller,B1", ",Door,High,Belt,B2", ",,Low,,", "Hum,Fan,Low,Fan,B3"),
 			"incident", 2,
-			[]string{`"Tray\n\nDoor"`, `priority: "2"`, "Part: Belt; Bin: B2", "Priority: Low", "one record (1, the first in line 2)"},
+			[]string{`"Tray\n\nDoor"`, `priority: "2"`, "warns unused_column Bin", "Priority: Low", "one record (1, the first in line 2)"},
 		},
 		{mergedWorkbook(t, "A2", "A3", "Number,Subject,Status", "INC7,Jam,Open", ",Hum,Open"), "incident", 1, []string{"Subject: Hum"}},
 		{mergedWorkbook(t, "B2", "B3", "Number,Subject,Status", "INC7,Jam,Open", "INC8,,Open"), "incident", 2, nil},
@@ -94,4 +94,11 @@ func TestCommentsThatAnotherColumnSuppliesGetNoWarning(t *testing.T) {
 		strings.Contains(got, "warns unreadable") {
 		t.Errorf("the table gives\n%s", got)
 	}
+}
+
+func TestInlineStylesAreNoSwallowedRows(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"t.csv", "Subject;Status;Description\nJam;New;\"Hello\n<p style=\"\"color:red;margin:0;\"\">It jams</p>\"",
+			"incident Jam|!further rows"},
+	})
 }

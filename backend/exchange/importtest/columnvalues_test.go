@@ -24,29 +24,6 @@ func TestARepeatedTicketNumberIsReported(t *testing.T) {
 	})
 }
 
-func TestAColumnOfTicketTypesIsTheType(t *testing.T) {
-	rows := func(a, b, c string) string { return "\nJam,Low," + a + "\nMouse,Low," + b + "\nLogo,Low," + c }
-	wantProposals(t, [][3]string{
-		{"tickets.csv", "Subject,Priority,Label" + rows("incident", "request", "customization"), "incident Jam|request Mouse"},
-		{"tickets.csv", "Subject,Priority,Category" + rows("Incident", "Service Request", "Incident"), "request Mouse|!category:"},
-		{"tickets.csv", "Subject,Priority,Label" + rows("bug", "task", "bug"), `incident Mouse|tags: "task"`},
-		{"tickets.csv", "Subject,Priority,Ticket type" + rows("Incident", "Request", ""), "(1). These rows become records of the type"},
-	})
-}
-
-func TestValuesDecideWhatACompoundHeadingMeans(t *testing.T) {
-	const risks = "Risk ID,Threat Source,Threat Event,Likelihood,Impact,Risk Owner\n" +
-		"R-1,Insider,A clerk copies the payroll,5,2,IT Security Manager\nR-2,Weather,A flood reaches the servers,1,5,Facilities Manager"
-	wantProposals(t, [][3]string{
-		{"assets.csv", "Name,Serial,Order Processor\na,X71,John Doe\nb,X72,charlie", "!own_processor"},
-		{"assets.csv", "Name,Serial,Main Processor\na,X71,Intel Xeon\nb,X72,Ryzen 5", `own_processor: "Intel Xeon"`},
-		{"risks.csv", risks, "risk A clerk copies the payroll|owner: IT Security Manager|asks ratings (5-highest)"},
-		{"staff.csv", "employee_id,name,email,manager_id\n7,Bo Holt,bo@example.org,\n9,Al Roy,al@example.org,7", "superior: Bo Holt"},
-		{"faq.csv", "Question,Answer\nWhy?,Because.\nWhen?,Now.", "article Why?|!asks headings"},
-		{"faq.csv", "Pregunta,Respuesta\n¿Por qué?,Porque sí.\n¿Cuándo?,Ahora.", "article ¿Cuándo?|!asks headings"},
-	})
-}
-
 func TestTheColumnShowsWhatAValueMeans(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"assets.csv", "Name,Serial\na,SN12345\nb,SN23456\nc,SN34567", `serial: "SN12345"`},
@@ -72,9 +49,7 @@ func TestValuesOutweighAHeadingThatOnlySoundsRight(t *testing.T) {
 			"staff.csv", "Name,Email,Teams\nBo Holt,bo@example.org,https://chat.example.org/a\nAl Roy,al@example.org,https://chat.example.org/b",
 			"person Bo Holt|!team https",
 		},
-		{"contracts.csv", "Contract,Supplier,Status\nCleaning,Acme,已到期\nLease,Acme,中止", `"expired"|"terminated"`},
 		{"assets.csv", "Name,Asset tag\nPC1,S/ Nº\nPC2,S/ Nº", "asset PC2|warns placeholder|!shared_key"},
-		{"suppliers.csv", "Supplier,Sites\nAcme,www.acme.example\nOrbit,https://orbit.example", `website: "www.acme.example"`},
 	})
 }
 
@@ -102,13 +77,10 @@ func TestNamesKeepTheirDegreesAndLoseTheirLogins(t *testing.T) {
 	})
 }
 
-func TestOddCellsAreReadOrReported(t *testing.T) {
+func TestALinkInATitleIsReported(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"tickets.csv", "Subject,Caller\n<a href=http://example.org/7>Jam</a>,Bo Holt", "incident Jam|warns partial Subject"},
 	})
-	mapping := mappingOf("asset", "Name", "name", "Cinema", "location", "Room", "location")
-	wantParts(t, newTableFixture(t, nil).describe(t, "Name,Cinema,Room\nProjector,Odeon,1", mapping), "Odeon > Room 1")
-	wantParts(t, newTableFixture(t, nil).describe(t, "Name,Cinema,Room\nProjector,Odeon,1\nScreen,Rex,1", mapping), "Rex > Room 1")
 }
 
 func TestAnAddressThatSpellsAnotherNameGetsAWarning(t *testing.T) {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange"
 )
 
@@ -71,4 +73,26 @@ func TestOneInternalCommentMakesThoseOfAMergedBlockInternal(t *testing.T) {
 		book := mergedWorkbook(t, "A2", "A3", "Subject,Status,Comment,Internal", "Jam,Open,Oiled,"+marks[0], ",,Dried,"+marks[1])
 		s.want(t, book, exchange.TableMapping{}, `notes: "Oiled\n\nDried"|!replies:`)
 	}
+}
+
+func TestCommentsOfTheSameMinuteKeepTheirOrder(t *testing.T) {
+	const table = "Summary,Issue key,Status,Comment,Comment,Comment\n" +
+		"Jam,IT-1,Open,2026-02-03 09:15;bo;First,2026-02-03 09:15;bo;Second,2026-02-03 09:15;bo;Third\n"
+	items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{Kind: "incident"})
+	var stamps []clock.Stamp
+	for _, m := range items[len(items)-1].Mutations {
+		if m.Field == trait.FieldReplies || m.Field == trait.FieldNotes {
+			stamps = append(stamps, m.On)
+		}
+	}
+	if len(stamps) != 3 || stamps[0] >= stamps[1] || stamps[1] >= stamps[2] || !stamps[0].Time().Equal(stamps[2].Time()) {
+		t.Errorf("the comments have the stamps %v", stamps)
+	}
+}
+
+func TestCommentsWithUnknownReadersBecomeNotes(t *testing.T) {
+	s := newTableFixture(t, nil)
+	got := s.describe(t, "ticket_id,jira_key,Subject,Status,Comments\n4,NET-7,Jam,Open,User error", exchange.TableMapping{})
+	wantOnly(t, got, `notes: "User error"|become internal notes|!replies:`)
+	s.want(t, "Subject,Status,Replies\nJam,Open,Fixed", exchange.TableMapping{}, `replies: "Fixed"`)
 }

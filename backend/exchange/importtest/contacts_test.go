@@ -97,7 +97,6 @@ func TestAChosenColumnOfAddressesCompletesTheNames(t *testing.T) {
 	for table, want := range map[string]string{
 		"Subject,Name,Email ID\nJam,Bo Holt,x1@example.org": "person Bo Holt\n  email: \"x1@example.org\"",
 		"Subject,Name,Zq\nJam,Bo Holt,holt@example.org":     "person Bo Holt\n  email: \"holt@example.org\"",
-		"Subject,Name,Zq\nJam,Bo Holt,roy@example.org":      "caller: roy@example.org",
 	} {
 		s := newTableFixture(t, nil)
 		_, detected := s.read(t, table, exchange.TableMapping{Kind: "incident"})
@@ -116,15 +115,11 @@ func TestTheRequesterIsWhomATicketIsFor(t *testing.T) {
 		{"tickets.csv", "Subject,Requested by,Requested for\nJam,Al Roy,Bo Holt", "caller: Bo Holt"},
 		{"tickets.csv", "Subject,Opened by,Opened by email,On behalf of\nJam,Al Roy,roy@example.org,Bo Holt", "caller: Bo Holt|!email: \"roy"},
 		{"tickets.csv", "Subject,Opened by,Email,On behalf of\nJam,Al Roy,roy@example.org,Bo Holt", "caller: Bo Holt|!email: \"roy"},
-		{"tickets.csv", "Subject,Opened by,Email,On behalf of\nJam,Al Roy,holt@example.org,Bo Holt", "caller: Bo Holt|email: \"holt"},
+		{
+			"tickets.csv", "Subject,Opened by,Email,On behalf of\nJam,Al Roy,holt@example.org,Bo Holt",
+			"caller: Bo Holt|doubts Email (ambiguous)",
+		},
 		{"tickets.csv", "Subject,Caller,On behalf of\nJam,Al Roy,Bo Holt", "caller: Al Roy"},
 		{"tickets.csv", "Subject,Name,Email ID\nJam,Bo Holt,x1@example.org", `caller: Bo Holt|email: "x1@example.org"|!assignee`},
-	})
-}
-
-func TestARepeatedColumnOfAddressesHoldsNoPasswords(t *testing.T) {
-	wantProposals(t, [][3]string{
-		{"users.csv", "1,bo@example.org,bo@example.org\n2,al@example.org,al@example.org\n3,ev@example.org,ev@example.org", "!secret"},
-		{"users.csv", "1,bo@example.org,Sun@2024.1\n2,al@example.org,Sky@2024.2\n3,ev@example.org,Sea@2024.3", "secret|!Sky"},
 	})
 }

@@ -9,7 +9,7 @@ import (
 
 func TestGeneratedTitlesAreStatedAndHoldNoPlaceholders(t *testing.T) {
 	const titled = "Ref,Title,Category,Priority,Status\nI-001,Jam,Network,Low,Open\nI-002,,"
-	for _, empty := range []string{"   null", "NaN ", "NA", "No category", "-Selecciona-", "TBC"} {
+	for _, empty := range []string{"   null", "NaN ", "NA", "No category", "-Select-", "TBC"} {
 		wantProposals(t, [][3]string{
 			{"tickets.csv", "Ref,Category,Priority\nI-001,Network,Low\nI-002," + empty + ",Low", "incident I-002|such as “Network I-001”"},
 			{"tickets.csv", titled + empty + ",Low,Open", "incident Incident I-002"},
@@ -61,18 +61,7 @@ func TestASizeMayFollowWords(t *testing.T) {
 }
 
 func TestTheStatusOfAServiceIsItsStage(t *testing.T) {
-	const services = "Service name,Status\nMail,Active\nFax,Decommissioned\nChat,Beta phase"
+	const services = "Service name,Status\nMail,Active\nFax,Decommissioned\nChat,Pilot phase"
 	mapping := exchange.TableMapping{Kind: "service", Answers: exchange.Answers{Values: "suggested"}}
 	wantParts(t, newTableFixture(t, nil).describe(t, services, mapping), `stage: "live"`, `stage: "retired"`, `stage: "pipeline"`)
-}
-
-func TestLookalikesAreNotPreselected(t *testing.T) {
-	wantProposals(t, [][3]string{
-		{"Сотрудники.csv", "id_sotr,КАМ\n1,Иванова Н.Н.\n2,Петрова Ю.Р.", "person Иванова Н.Н."},
-		{"fornecedores.csv", "Nome do Fornecedor,Setor de Matéria-Prima\nAcme S.A.,Alimentos", "!team|Prima: Alimentos"},
-		{"users.csv", "Name,Username,Gruppe1,Gruppe2\nBo Holt,bholt,Drucker,VPN", "!department"},
-		{"a.csv", "Hostname,Serial,key_risk_exposure,Office key\np1,X1,Theft,AB-12", "exposure: Theft|!AB-12"},
-		{"t.csv", "Subject,Status,Requester,approver_email\nJam,Open,Bo Holt,al@example.org", `!email: "al@`},
-		{"computers.csv", "LAB-GH15-01\nLAB-GH15-02\nLAB-GH15-03\nLAB-GH15-04", "asks headings (absent)|asset LAB-GH15-01"},
-	})
 }

@@ -117,7 +117,9 @@ func (f *tableFixture) read(t testing.TB, table string, mapping exchange.TableMa
 // storedParts returns what an import does with each item, without its warnings.
 func storedParts(items []exchange.Item) (parts []exchange.Item) {
 	for _, item := range items {
-		parts = append(parts, exchange.Item{Line: item.Line, Record: item.Record, Mutations: item.Mutations, Problem: item.Problem, Skip: item.Skip})
+		parts = append(parts, exchange.Item{
+			Line: item.Line, Record: item.Record, Mutations: item.Mutations, Problem: item.Problem, Skip: item.Skip,
+		})
 	}
 	return parts
 }
@@ -199,6 +201,19 @@ func (f *tableFixture) formatNumbers(items []exchange.Item) (text string) {
 		}
 	}
 	return text
+}
+
+// answered returns a mapping with answers such as "unit:RAM=mb".
+func answered(t *testing.T, answers ...string) (mapping exchange.TableMapping) {
+	t.Helper()
+	for _, answer := range answers {
+		if name, value, _ := strings.Cut(answer, "="); name == exchange.QuestionKind {
+			mapping.Kind = value
+		} else if !mapping.SetAnswer(name, value) {
+			t.Fatalf("there is no question %q", name)
+		}
+	}
+	return mapping
 }
 
 // wantProposals checks cases that consist of a file's name, its content, and parts of its description as wantOnly takes them.

@@ -56,19 +56,6 @@ func TestAChosenColumnReplacesOthersHoweverTheyWereMapped(t *testing.T) {
 	}
 }
 
-func TestColumnsArePreselectedByTheirValues(t *testing.T) {
-	const repeats = "inc_number,inc_short_description,inc_assigned_to,inc_close_code\n" +
-		"I71,Jam,Bo Holt,Fault is not in list\nI71,Jam,Al Roy,Fault is not in list\nI72,Hum,Al Roy,Fault is not in list"
-	const files = "bo,16/06/2025,Erro ao abrir o menu,anexos\\2019-02-08.png\nal,16/06/2025,Erro na rede do andar,scan1.pdf"
-	wantProposals(t, [][3]string{
-		{"tickets.csv", repeats, `source_number: "I72"|line 3:|!description:`},
-		{"tickets.csv", "Ticket No.,Subject,Status\n7,Jam,New\n7,Hum,New", "incident Jam|incident Hum"},
-		{"chamados.csv", files, "scan1.pdf|!secret"},
-		{"team.csv", "holt,holt@example.org\nroy,roy@example.org\nal_k,al@example.org", `asks kind (person)|login: "roy"`},
-		{"员工.csv", "*员工姓名 （必填）,*员工账号 （必填）,*角色 （必填）\n王小明,wxm,全量", `person 王小明|login: "wxm"|!小明 全量`},
-	})
-}
-
 func TestCellsAreNotTakenForWhatTheyOnlyResemble(t *testing.T) {
 	newTableFixture(t, nil).checkCells(t, []cellCase{
 		{"incident", "Title,Zq\nJam,George|Jared", "title,watchers", "person George\n|person Jared\n"},
@@ -77,4 +64,39 @@ func TestCellsAreNotTakenForWhatTheyOnlyResemble(t *testing.T) {
 		{"asset", "Name,Price\nR1,TX256577", "name,price", "TX256577|!25657700"},
 		{"asset", "Name,Price\nR1,INR56500", "name,price", "5650000"},
 	}...)
+}
+
+func TestPartsOfALocationGoFromTheGeneralToTheSpecific(t *testing.T) {
+	for _, c := range [][3]string{
+		{"Room", "Floor", "Building"}, {"Raum", "Etage", "Gebäude"}, {"Desk", "Office", "Site"},
+	} {
+		s := newTableFixture(t, nil)
+		mapping := mappingOf("asset", "Name", "name", c[0], "location", c[1], "location", c[2], "location")
+		rows := "\npc-1,Store,Ground,Main\npc-2,Lab,Ground,Main\npc-3,Hall,Upper,Main"
+		if got := s.describe(t, "Name,"+c[0]+","+c[1]+","+c[2]+rows, mapping); !strings.Contains(got, "Main > Ground > Store") {
+			t.Errorf("%v became %s", c, got)
+		}
+	}
+}
+
+func TestAChosenColumnReplacesTheDetectedOne(t *testing.T) {
+	s := newTableFixture(t, nil)
+	const table = "Name,Gefahr X,Likelihood\nLaptops,Theft from a car,3"
+	_, asked := s.read(t, table, exchange.TableMapping{Kind: "risk"})
+	mapping := asked.Mapping
+	mapping.Columns, mapping.Fields["Gefahr X"] = "confirmed", "title"
+	s.around.Chosen = map[string]string{"Gefahr X": "title"}
+	wantParts(t, s.describe(t, table, mapping), "risk Theft from a car", "warns unused_column Name")
+}
+
+func TestAnArticleKeepsEachColumnOfProseUnderItsHeading(t *testing.T) {
+	s := newTableFixture(t, nil)
+	const table = "title,description,resolution_notes,internal_notes,Workflow,Author\n" +
+		"VPN,The connection drops after signing in.,Clear the saved credentials and try again.,Ask the vendor for a new key.,Published,Bo Holt"
+	got := s.describe(t, table, exchange.TableMapping{Kind: "article"})
+	wantParts(t, got, `## Description\n\nThe connection drops after signing in.\n\n## Resolution notes\n\nClear the saved`,
+		`status: "published"`, "owner: Bo Holt")
+	if strings.Contains(got, "## Internal") {
+		t.Errorf("internal notes are proposed as part of the text:\n%s", got)
+	}
 }

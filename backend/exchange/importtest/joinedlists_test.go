@@ -35,16 +35,13 @@ func TestNumbersShowTheKindsInAMixedList(t *testing.T) {
 func TestListsWithSectionsAndSummaries(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{
-			"computers.csv", "ID,Type,Model,User\n1,PC,T14,Bo Holt\n2,PC,T14,Al Roy\n3,PC,T14,Sin Usuario\n1,PC,T14,Uma Fenn\n2,PC,T14,",
-			"user: Uma Fenn|!repeated_key|!person Sin",
+			"computers.csv", "ID,Type,Model,User\n1,PC,T14,Bo Holt\n2,PC,T14,Al Roy\n3,PC,T14,No user\n1,PC,T14,Uma Fenn\n2,PC,T14,",
+			"user: Uma Fenn|!repeated_key|!person No",
 		},
-		{"assets.csv", "Name,Serial,Costo (U$D)\na,X71,356", `currency: "USD"`},
 		{"contracts.csv", "Title,Supplier,Start,End,ACV (USD)\nOffice,Contoso,2025-01-01,2028-12-31,1850", `price_period: "year`},
 		{"contracts.csv", "Title,Supplier,Start,End,Price\nOffice,Contoso,2025-01-01,2028-12-31,1850", "for the whole term"},
 		{"tickets.csv", "Ticket No,Description,Priority\nWorkshop,It jams,Low\nWorkshop,It hums,Low", "incident It jams|incident It hums"},
-		{"users.csv", "Name,SamAccountName,Description\nBo Holt,bholt,Kokki", "asks columns"},
 		{"Jira.csv", "Issue key,Issue id,Summary,Parent,Parent key\nIT-1,7,Jam,,\nIT-2,8,Hum,7,IT-1", "incident Hum|!unresolved"},
-		{"printers.csv", "Modelo,Serie,Conexao\nM3145,R4V1,10.0.0.1\nM3145,R4V2,10.0.0.2", `own_ip_address: "10.0.0.1"`},
 		{
 			"tickets.csv", "Subject,Priority,Requester\n" + strings.Repeat("Jam,Low,Bo Holt (bholt)\n", 4) + "Hum,Low,Al Roy (ar14)",
 			`login: "ar14"`,

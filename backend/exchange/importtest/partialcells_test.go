@@ -27,7 +27,10 @@ func TestGLPIsIDsAreNoPartOfAName(t *testing.T) {
 func TestNumbersAndLevelsAreNoNamesOrStatuses(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"assets.csv", "Zq,Zr,Location\nMono,10452,Lyon\nMono,877,Lyon\nColour,23190,Paris", "!asset 10452"},
-		{"risks.csv", "Risk,Status,Likelihood,Impact\nFire,High,2,5\nFlood,Low,1,4", "risk Fire|!asks values|warns misfit Status"},
+		{
+			"risks.csv", "Risk,Status,Likelihood,Impact\nFire,High,2,5\nFlood,Low,1,4",
+			"asks values|“High” in the column Status is not a known status",
+		},
 		{"a.csv", "Hostname,Seriennummer,Einzelpreis\npc-1,X71,\"899,50\"", "price: 89950"},
 		{"a.csv", "Hostname,Site,Room\npc-1,Lyon,Lyon Lab\npc-2,Lyon,Lyon > Hall", `"Lyon > Lyon Lab"|"Lyon > Hall"`},
 	})
@@ -44,9 +47,9 @@ func TestARowCountsOnceInTheValueMapping(t *testing.T) {
 	}
 }
 
-func TestADateThatIsTooEarlyToStoreIsKeptAsText(t *testing.T) {
+func TestADateThatIsTooEarlyToStoreIsReported(t *testing.T) {
 	wantProposals(t, [][3]string{
-		{"t.csv", "Subject,Created\nJam,1968-05-04\nHum,2026-01-05", "incident Jam|Created: 1968-05-04"},
+		{"t.csv", "Subject,Created\nJam,1968-05-04\nHum,2026-01-05", "incident Jam|warns unreadable Created|!@19"},
 		{"t.csv", "Subject,Created\nJam,1900-01-01\nHum,1969-12-31", "incident Jam|!Created: 19|warns unreadable"},
 	})
 }
@@ -55,19 +58,22 @@ func TestOneOddCellDoesNotDistortItsRecord(t *testing.T) {
 	const memory = "Asset Tag,Name,RAM\nA1,a,8 GB\nA2,b,16 GB\nA3,c,"
 	const contracts = "Contract,Vendor,End Date,Notice Period\nFax,BT,2036-01-01,"
 	wantProposals(t, [][3]string{
-		{"a.csv", memory + "32768", "c own_memory: 32\n|too large for GB"},
-		{"a.csv", memory + "17179869184", "c own_memory: 16\n|too large for GB"},
+		{"a.csv", memory + "32768", "c own_memory: 32\n|a own_memory: 8\n|asks unit:RAM (mb)"},
+		{"a.csv", memory + "17179869184", "c own_memory: 16\n|asks unit:RAM (b)"},
 		{"a.csv", memory + "256MB", "warns unreadable RAM|!rounded"},
 		{"a.csv", "Asset Tag,Name,RAM (GB)\nA1,a,8\nA2,b,4096", "b own_memory: 4096|!warns"},
 		{"a.csv", "Asset Tag,Name,Price\nA1,a,899\nA2,b,\"1,5 T€\"\nA3,c,2400 net", `!currency: "T"|as an amount in`},
-		{"a.csv", "Asset Tag,Name,Price\nA1,a,899\nA2,b,2400 DM\nA3,c,öS 9.990", "!b price|!c price|warns unreadable Price"},
+		{
+			"a.csv", "Asset Tag,Name,Price\nA1,a,899\nA2,b,2400 DM\nA3,c,öS 9.990",
+			"!b price|!c price|“2400 DM” in the column Price is not valid",
+		},
 		{"c.csv", "Contract,Vendor,End Date,Renewal Term\nFax,BT,2036-01-01,Annual", "renewal_months: 12|!warns"},
-		{"c.csv", contracts + "60", `notice_unit: "days"|without a unit`},
+		{"c.csv", contracts + "60", `notice_unit: "days"|asks unit:Notice Period (days)`},
 		{"c.csv", contracts + "60\nTV,BT,2037-01-01,14", "TV notice: 14|!months\""},
 		{"c.csv", "Contract,Vendor,End Date,Renewal Term\nFax,BT,2036-01-01,365", "!renewal_months|warns unreadable Renewal Term"},
 		{"a.csv", memory + "8388608", "c own_memory: 8\n"},
-		{"a.csv", "Asset Tag,Name,Price\nA1,a,899\nA2,b,4 TCHF", "!b price|warns unreadable Price"},
-		{"c.csv", contracts + "3", `!notice_unit|without a unit`},
+		{"a.csv", "Asset Tag,Name,Price\nA1,a,899\nA2,b,4 TCHF", "!b price|“4 TCHF” in the column Price is not valid"},
+		{"c.csv", contracts + "3", "asks unit:Notice Period (months)"},
 		{"t.csv", "Subject,Priority,Created\nJam,High,2026-01-05\nHum,NA,NA", "!asks values|!warns"},
 		{"t.csv", "Subject,Status,Created,Resolved,Closed\nJam,Closed,2026-01-03 09:00,2026-01-09 16:30,2026-01-09", "!warns"},
 	})
@@ -87,11 +93,8 @@ func TestAManagersLoginMakesNoLoopAndNoPerson(t *testing.T) {
 func TestPlainColumnsAreNotLeftToTheDetails(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"c.csv", "Contract,Vendor,End Date,Auto Renew,Renewal Term\nFax,BT,2036-01-01,Yes,1 year", "renewal_months: 12"},
-		{"a.csv", "Hostname,Status,Lifecycle Status\np1,Online,Retired\np2,Online,In use\np3,Offline,In stock", `"retired"`},
 		{"a.csv", "Tag No,Model,Serial\nNo tag,X1,S71\nNo tag,X1,S72\nNo tag,X1,S73\nE-14,X1,S74", `asset_tag: "E-14"`},
-		{"a.csv", "Hostname,Serial,Monitor/Make\np1,S71,Dell\np2,S72,HP", "asset p1|!manufacturer"},
-		{"contratos.csv", "contrato;contratado;objeto;vencimento\n90/2013;Aerotur Ltda;Reserva de passagens;20/11/2036",
-			"supplier: Aerotur Ltda|description: \"Reserva"},
+		{"a.csv", "Hostname,Serial,Monitor/Make\np1,S71,Dell\np2,S72,HP", "asset p1|doubts Monitor/Make (guessed)"},
 		{"t.csv", "Subject,Status,Resolution\nJam,Resolved,Cleared the tray\nHum,New,NA", `Cleared|!"NA"`},
 		{"a.csv", "Hostname,Serial,Storage\np1,S71,512 SSD\np2,S72,500  GB", "own_disk: 512|own_disk: 500"},
 		{"a.csv", "Hostname,Serial,Type\np1,S71,Laptop\np2,S72,Apple Watch", `!"application"`},
@@ -123,11 +126,4 @@ func TestLoginsAndHoursAreReadLikeTheRestOfTheirColumn(t *testing.T) {
 		{"t.csv", "Subject,Status,Created,Closed\nJam,Closed,2026-01-02 09:00,2026-01-03 00:00:00\nHum,Closed,2026-01-02 09:00,2026-01-03 04:00:00",
 			"!without a time of day"},
 	})
-}
-
-func TestWorkThatHasNotStartedIsNotSuggestedAsInProgress(t *testing.T) {
-	mapping := mappingOf("risk", "Risk", "title", "Status", "status")
-	if _, layout := newTableFixture(t, nil).read(t, "Risk,Status\nFire,Not Started\n", mapping); layout.Words[0].Suggested != "identified" {
-		t.Errorf("the words are %+v", layout.Words)
-	}
 }

@@ -9,7 +9,7 @@ import (
 
 const seatList = "Software,Assigned To,Price\nRider,Bo Holt,10\nSpine,Al Roy,5\nRider,Al Roy,10\nRider,,10"
 
-func TestRowsForEachUserAreProposedAsOneLicence(t *testing.T) {
+func TestRowsForEachUserAreSuggestedAsOneLicence(t *testing.T) {
 	wantProposals(t, [][3]string{
 		{"licences.csv", seatList, "asks seats (together)|asks cost (seat)|Rider seats: 3|Rider price: 3000|Spine seats: 1|users: Bo Holt|users: Al Roy"},
 		{"licences.csv", "Software,User,Email\nRider,Bo Holt,bo@example.org\nRider,Al Roy,al@example.org", `seats: 2|email: "al@example.org"`},
@@ -28,8 +28,8 @@ func TestAnEmptyDescriptiveCellDoesNotSplitALicence(t *testing.T) {
 	})
 }
 
-func TestRowsForEachUserStayApartUnlessTheUserAgrees(t *testing.T) {
-	for answer, want := range map[string]int{"": 3, "apart": 3, "together": 1} {
+func TestTheAnswerDecidesWhetherRowsForEachUserAreOneLicence(t *testing.T) {
+	for answer, want := range map[string]int{"": 1, "apart": 3, "together": 1} {
 		mapping := exchange.TableMapping{Kind: "licence", Answers: exchange.Answers{Seats: answer}}
 		got := newTableFixture(t, nil).describe(t, seatList, mapping)
 		if strings.Count(got, "licence Rider") != want {

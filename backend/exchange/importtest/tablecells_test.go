@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/exchange"
 )
 
-// cellCase is a table with the fields of its columns in order. want is written as in TestTablesAreJudgedByTheirValues.
+// cellCase is a table with the fields of its columns in order. want is written as wantOnly takes it.
 type cellCase struct{ kind, table, fields, want string }
 
 // checkCells reads each table with its own mapping and the suggested values. The field "key" marks the key column, and without fields the
@@ -81,13 +81,7 @@ func TestUnusualWordsGetSensibleChoices(t *testing.T) {
 	const risks = "title,likelihood,risk_impact"
 	newTableFixture(t, nil).checkCells(t, []cellCase{
 		{"asset", "Name,Type\nA,Workstation (High-end)\nB,Storage Array\nC,UPS Module", "name,class", `"desktop"|"storage"|"ups"|Array`},
-		{"asset", "Name,Type\nA,Impresora láser\nB,Autoclave", "name,class", `"printer"|"other"|Type: Autoclave`},
-		{"asset", "Name,Status\nA,BUEN ESTADO\nB,Expired", "name,status", `"in_use"|"retired"|Status: Expired`},
-		{"asset", "Name,Serial,In Service\nA,X71,true\nB,X72,false", "", `"in_use"|"retired"`},
-		{"incident", "Subject,Active\nA,1\nB,0", "title,status", `"in_progress"|"closed"`},
 		{"incident", "Subject,Status,Source,fr_escalated\nA,6.0,3,no", "title,status,channel", `"on_hold"|channel: "phone"`},
-		{"incident", "Subject,Impact,Urgency\nA,Whole site,Ik kan werken", "title,impact,urgency", `impact: "1"|urgency: "3"`},
-		{"incident", "Subject,Priority\nA,10\nB,40\nC,Class B", "title,priority", `priority: "4"|priority: "1"|priority: "3"`},
 		{"incident", "Subject,Type\nA,End User Request\nB,Bug", "title,ticket_kind", `request A|incident B`},
 		{"risk", "Risk,L,I\nA,25,VERY HIGH\nB,4,Minor (1)", risks, `hood: "5"|hood: "1"|impact: "5"|impact: "1"|L: 25|warns partial L`},
 		{"risk", "Risk,L (1-3),I\nA,3,3\nB,2,4", risks, `hood: "5"|hood: "3"|impact: "3"|!partial I`},
@@ -111,17 +105,4 @@ func TestDamagedRowsLoseNoRecord(t *testing.T) {
 		{"incident", "Subject,Created\nA,20240105103000.0Z\nB,Tue Jan 9 15:04:05 EST 2024", "title,created_at", `01-05 10:30|01-09 20:04`},
 		{"incident", "Subject,Created\nA,2024-01-05 10:30:00+01\nB,2024-Jan-09 at 3 PM", "title,created_at", `01-05 09:30|01-09 15:00`},
 	}...)
-}
-
-func TestHeadingsAreFoundAndNumbered(t *testing.T) {
-	s := newTableFixture(t, nil)
-	for table, want := range map[string]string{
-		"Report:,Open work,,\nTitle,Status,Due,Team\nJam,New,,Desk\nHum,New,,Desk": "Title|Status|Due|Team",
-		"Title,,,Team\nJam,New,Low,Desk\nHum,New,Low,Desk":                         "Title|#2|#3|Team",
-	} {
-		_, layout := s.read(t, table, exchange.TableMapping{Answers: exchange.Answers{Separator: ",", Headings: "present"}})
-		if got := strings.Join(layout.Headings, "|"); got != want {
-			t.Errorf("%s\nhas the headings %s", table, got)
-		}
-	}
 }

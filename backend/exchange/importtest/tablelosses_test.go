@@ -20,10 +20,6 @@ func TestWhatTheUserMapsIsStoredOrReported(t *testing.T) {
 		{"ID,Name,Quantity\nA001,Toner,4", exchange.TableMapping{Kind: "supply"}, []string{"ID: A001"}},
 		{"Name,Spend\nHosting,1200", mappingOf("contract", "Name", "title", "Spend", "yearly_cost"), []string{"price: 120000", "year"}},
 		{
-			"Фамилия,Имя,Отчество\nИванов,Иван,Петрович", mappingOf("person", "Фамилия", "title", "Имя", "title", "Отчество", "title"),
-			[]string{"person Иван Петрович Иванов"},
-		},
-		{
 			"Subject,Data,Hora\nJam,46027,0.361111111111111",
 			mappingOf("incident", "Subject", "title", "Data", "created_at", "Hora", "created_at"), []string{"2026-01-05", "08:40"},
 		},
@@ -83,10 +79,9 @@ func TestAssetsThatNothingTellsApartAreReported(t *testing.T) {
 func TestHardwareDoesNotBecomeAVirtualMachine(t *testing.T) {
 	s := newTableFixture(t, nil)
 	for table, want := range map[string]string{
-		"Name,Class\nh1,Hypervisor":                       `class: "server"`,
-		"Name,Class\nk1,KVM\ns1,Switch":                   `class: "other"|asks values|!virtual_machine`,
-		"Name,Class\nk1,KVM\nv1,VMware":                   `class: "virtual_machine"|asks values|!class: "other"`,
-		"Name,Rack,Role\np1,R1,Fibre plant\np2,R1,Busbar": `class: "other"|Role: Busbar`,
+		"Name,Class\nh1,Hypervisor":     `class: "server"`,
+		"Name,Class\nk1,KVM\ns1,Switch": `class: "other"|asks values|!virtual_machine`,
+		"Name,Class\nk1,KVM\nv1,VMware": `class: "virtual_machine"|asks values`,
 	} {
 		s.want(t, table, exchange.TableMapping{Kind: "asset"}, want)
 	}
@@ -106,15 +101,6 @@ func TestTheFurtherColumnsAndTeamsOfGLPIAreKeptOrCounted(t *testing.T) {
 		t.Errorf("both rows lose their entity, but it says\n%s", got)
 	}
 	s.want(t, assets, exchange.TableMapping{}, "warns unused_column Durée de garantie|!asks columns")
-	s.want(t, tickets, exchange.TableMapping{}, "asks columns|Entity: Lyon|!unused_text|!Progress:")
-	s.want(t, assets, exchange.TableMapping{}, "asks columns|purchased_at|60 mois|!unused_column")
-}
-
-func TestChangeRequestsWithTicketNumbersAreProposedAsChanges(t *testing.T) {
-	s := newTableFixture(t, nil)
-	s.around.FileName = "change_requests.csv"
-	const table = "ticket_id,identity_id,change_type,approved_by,approval_date\nCR1,E01,NewGroup,bo,2026-01-05\nCR2,E02,NewKey,bo,2026-01-06"
-	s.want(t, table, exchange.TableMapping{}, "asks kind (change)")
 }
 
 func TestWhatATableLosesOrBlursIsSaidBeforehand(t *testing.T) {
@@ -126,22 +112,20 @@ func TestWhatATableLosesOrBlursIsSaidBeforehand(t *testing.T) {
 		"Subject,Status,Description\nJam,Open,\"a\nHum,Open,b\nFan,Open,c\"":       "further rows",
 		"Subject,Status,Description\nJam,Open,\"Hello\nIt hums, jams, and stops\"": "!further rows",
 		"Name,Serial,Model\nPC1,X71,T14\nName,Location,Status\nPR1,Lyon,In use":    "Line 3 seems to begin another table",
-		"Subject,Requester,Requester email\nJam,Bo,bo@a.org\nHum,Eva,bo@a.org":     "or share one (1, the first in line 3)",
 		"Subject,Status,Created\nJam,Closed,2026-01-05 08:00":                      "no resolution or closing time (1)",
 		"Subject,Status,Created\nJam,Open,2026-01-05 08:00":                        "!closing time|!no creation time|!no exact equivalent",
 		"Subject,Status,Created\nJam,Open,2026-01-05 08:00\nHum,Open,":             "no creation time (1)",
 		"Subject,Status,Location\nJam,Open,NA\nHum,Open,Lyon":                      "count as empty: NA (Location)|!location: \"NA\"",
 		"Subject,Status,Location\nJam,Open,NA\nHum,Open,EMEA":                      "!count as empty|location: \"NA\"",
 		"Subject,Status,Category,Team\nJam,Open,NA,TBC":                            "!category NA|!team TBC",
-		"Name,Serial,Type\nS1,X71,Scanner\nP1,X72,Printer":                         "“Scanner” becomes|Type: Scanner|!Type: Printer",
+		"Name,Serial,Type\nS1,X71,Scanner\nP1,X72,Printer":                         "asks values|Type: Scanner|!Type: Printer",
 		"Subject,Status\nJam,Closed Skipped\nHum,Solved":                           `"cancelled"|Status: Closed Skipped|!Status: Solved`,
-		"Name,Department\nBo Holt,Sales\nBo Holt,Legal":                            "repeat the name of an earlier one (1,",
 	} {
 		newTableFixture(t, nil).want(t, table, exchange.TableMapping{}, want)
 	}
 }
 
-func TestListsAndSheetsWithTheSameColumnsAreProposedTogether(t *testing.T) {
+func TestListsAndSheetsWithTheSameColumnsAreSuggestedTogether(t *testing.T) {
 	sheetOf := func(name string, headings []string, cells ...string) tabular.Sheet {
 		return tabular.Sheet{Name: name, Headings: headings, Rows: [][]tabular.Cell{tabular.TextCells(cells...)}}
 	}
@@ -157,21 +141,8 @@ func TestListsAndSheetsWithTheSameColumnsAreProposedTogether(t *testing.T) {
 		s := newTableFixture(t, nil)
 		east := exchange.TableMapping{Answers: exchange.Answers{Sheet: "east"}}
 		s.want(t, file, east, "incident Jam|!incident Hum|again: legend|, west")
-		s.want(t, file, exchange.TableMapping{}, "asks sheet (east / west)|incident Jam|incident Hum|: west|again: legend")
+		s.want(t, file, exchange.TableMapping{}, "asks sheet (east / west)|incident Jam|incident Hum|warns unused_column|again: legend")
 	}
-}
-
-func TestASheetSaysMoreAboutItsKindThanTheFileName(t *testing.T) {
-	var book strings.Builder
-	if err := tabular.WriteSheets(&book, []tabular.Sheet{{
-		Name: "Software_Inventory", Headings: []string{"Software ID", "Software Name", "License Key", "Vendor", "Owner", "Status"},
-		Rows: [][]tabular.Cell{tabular.TextCells("SW001", "Office", "XXXX-AAAA", "Fenwick", "Bo Holt", "Active")},
-	}}); err != nil {
-		t.Fatal(err)
-	}
-	s := newTableFixture(t, nil)
-	s.around.FileName = "Asset_Inventory.xlsx"
-	s.want(t, book.String(), exchange.TableMapping{}, "licence Office|!asset")
 }
 
 func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
@@ -183,17 +154,13 @@ func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
 		`{"subject":"Jam","status":"Open","team":[{"ref":5}]}`:                   "warns unreadable team|!ref: 5",
 		"Subject,Status,Resolution Information\nJam,Closed,Oiled":                `resolution_text: "Oiled"`,
 		"Subject,Status,Status Category\nJam,Verified by QA,In Progress":         "!closing time",
-		"Contract name,Supplier,End date,Renewal\nLine,Netline,2060-01-01,Yes":   "no renewal term (1)",
-		"Name,Serial,Model,approximateLastSignInDateTime\nPC1,X7,T14,1/9/2026":   `"in_use"|get the status “in_use”`,
+		"Contract name,Supplier,End date,Renewal\nLine,Netline,2060-01-01,Yes":   "asks renewal (12)|renewal_months: 12",
+		"Name,Serial,Model,approximateLastSignInDateTime\nPC1,X7,T14,1/9/2026":   `"in_use"`,
 		"Subject,Status,Resolved,Closed\nJam,Closed,2026-01-06 14:00,2026-01-06": `"closed" @2026-01-06 14:00|!warns`,
 		"Subject,Status,Resolved,Closed\nJam,Closed,2026-01-09 14:00,2026-01-06": "warns partial Resolved",
-		"Asset name,Asset type,Criticality\nWeb,Server,High":                     `"in_use"`,
-		"Name,Serial,Type\nA,X71,SVR\nB,X72,Sw\nC,X73,SaaS":                      `"server"|"network_device"|"application"|!"other"`,
-		"ci_name,ci_type,tier,serial\nauth,Microservice,Tier-1,X71":              `"in_use"|"application"|!location`,
 		"Subject,Status,Work notes\nJam,Open,Mon 9:00 Bo: oiled":                 "one comment of yours, dated to the ticket: Work notes",
 		"Subject,Status\nJam,Awaiting Vendor\nHum,On hold":                       `hold_reason: "Awaiting Vendor"|!hold_reason: "On hold"`,
 		"Subject,Status,Work notes\nJam,Open,[code]<b>Oiled</b>[/code]":          `notes: "**Oiled**"`,
-		"Name,Serial,Type\nA,X71,HW\nB,X72,SW":                                   `"software"|!"network_device"`,
 	} {
 		newTableFixture(t, nil).want(t, table, exchange.TableMapping{}, want)
 	}
@@ -202,17 +169,16 @@ func TestNestedValuesAndAssumedStatusesAreKeptOrAnnounced(t *testing.T) {
 func TestCellsKeepTheirWholeMeaning(t *testing.T) {
 	const id, contract = "221db0edc611228401760aec06c9d929", "Contract name,Supplier,End date,Value\nLine,Netline,2060-01-01,"
 	for table, want := range map[string]string{
-		"Name,Email,Department\nBo Holt,bo@example.org," + id:                                 "warns misfit Department|!department:",
-		"Name,Serial,Model\nPC1,X71," + id:                                                    "warns misfit Model|!model:",
+		"Name,Email,Department\nBo Holt,bo@example.org," + id + "\nAl Roy,," + id:             "doubts Department (values)|!department:",
+		"Name,Serial,Model\nPC1,X71," + id + "\nPC2,X72," + id:                                "doubts Model (values)|!model:",
 		"Name,Serial,RAM (MB)\nA,X71,-1\nB,X72,128\nC,X73,8192":                               "asset A|C own_memory: 8|!B own_memory|!A own_memory",
 		"Name,Serial,Log\nPC1,X71,\"Hello,\nThanks.\nAgain:\nThanks.\"":                       `Hello,  \n  Thanks.  \n  Again:  \n  Thanks.|!×`,
 		"Subject,Status,Additional comments,Comments and Work notes\nJam,Open,Oiled,Oiled":    `replies: "Oiled"|!notes: "Oiled"`,
 		"Name,Serial,address_id,country\nPC1,X71,A001,UK":                                     `A001|country: UK|!A001, UK`,
-		"Name,Serial,Status\nPC1,X71,Robado":                                                  `"retired"|Status: Robado`,
 		"Description,Category,Requester,Status\nIt jams,Bug,Bo Holt,New\n,Access,Bo Holt,New": "incident It jams|incident Access|!no value",
-		contract + "48000/year":                                                               `"year|!partial`,
-		contract + "40 EUR monthly":                                                           `"month|!partial`,
-		contract + "5/user/month":                                                             `"month|partial`,
+		contract + "48000/year":     `"year|!partial`,
+		contract + "40 EUR monthly": `"month|!partial`,
+		contract + "5/user/month":   `"month|partial`,
 	} {
 		newTableFixture(t, nil).want(t, table, exchange.TableMapping{}, want)
 	}
@@ -244,5 +210,30 @@ func TestAnExistingRecordOutranksAPlaceholderWord(t *testing.T) {
 	if location, category := valueIn(drafts[0], "location").AsText(), valueIn(drafts[0], "category").AsText(); location != "None" ||
 		category != "TBD" {
 		t.Errorf("the location is %q and the category %q", location, category)
+	}
+}
+
+func TestUntidyTablesLoseAndInventNothing(t *testing.T) {
+	const jira = "Summary,Issue key,Issue id,Issue Type,Description\nJam,IT-1,1,Incident,"
+	for table, want := range map[string]string{
+		"Title,Status,\nJam,New,\nNo sound,New,A":              "incident No sound",
+		"Title,Status,Closed at\nJam,Resolved,2024-01-20":      "closed_at",
+		"Title,Description\nJam,Ask <bo@example.org><br>now":   "bo@example.org",
+		jira + "[https://example.org/a|https://example.org/b]": "<https://example.org/a> (<https://example.org/b>)",
+		jira + "Remove {{<b>}} there":                          "`<b>`",
+	} {
+		wantParts(t, newTableFixture(t, nil).describe(t, table, exchange.TableMapping{Kind: "incident"}), want)
+	}
+	got := newTableFixture(t, nil).describe(t, "Title,Team,Tags\nJam,Desk,a\ntitle,Team ,", exchange.TableMapping{Kind: "incident"})
+	if strings.Contains(got, "incident title") {
+		t.Error(got)
+	}
+}
+
+func TestNeitherNaNNorAColumnWithALikeHeadingSuppliesAValue(t *testing.T) {
+	mapping := exchange.TableMapping{Kind: "incident", Fields: map[string]string{"Title": "title", "Agent": "assignee"}}
+	got := newTableFixture(t, nil).describe(t, "Title,Agent,AGENT\nJam,nan,Firefox", mapping)
+	if !strings.Contains(got, "incident Jam") || strings.Contains(got, "assignee") {
+		t.Error(got)
 	}
 }

@@ -148,3 +148,24 @@ func TestARespelledNameWithTheSamePhoneIsReported(t *testing.T) {
 		t.Errorf("the warnings are %+v", w)
 	}
 }
+
+func TestTheExampleRowOfAFormIsNoPerson(t *testing.T) {
+	const table = "Id,GivenName,Surname,Manager\n1,[FirstName],[Surname],\n2,Dan,Jump,[FirstName Surname]"
+	got := newTableFixture(t, nil).describe(t, table, exchange.TableMapping{Kind: "person"})
+	if wantParts(t, got, "person Dan Jump", "is a note about the table"); strings.Contains(got, "FirstName") {
+		t.Errorf("a placeholder became a person:\n%s", got)
+	}
+}
+
+func TestACommaBetweenLongNamesIsReadByTheRestOfTheTable(t *testing.T) {
+	for table, want := range map[string][]string{
+		`Jam,"Sousa, Thalita","Rocha de Souza, Júnio Célio"`: {"assignee: Júnio Célio Rocha de Souza"},
+		`Jam,Thalita Sousa,"Rocha de Souza, Júnio Célio"`:    {"assignee: Rocha de Souza", "is read as two people"},
+		`Jam,"Garcia Lopez, Xoan Lois",Bo Holt`:              {"caller: Xoan Lois Garcia Lopez", "is read as one person"},
+		`Jam,"Sousa, Thalita","Anna Holt, John Roy"`:         {"is read as one person"},
+		`Jam,"Anna Holt, John Roy",Bo Holt`:                  {"caller: Anna Holt", "watchers: John Roy"},
+	} {
+		got := newTableFixture(t, nil).describe(t, "Subject,Requester,Assignee\n"+table, exchange.TableMapping{Kind: "incident"})
+		wantParts(t, got, want...)
+	}
+}

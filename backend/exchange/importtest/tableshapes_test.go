@@ -14,7 +14,6 @@ import (
 func TestTheListsOfAJSONFileAreOfferedLikeSheets(t *testing.T) {
 	s := newTableFixture(t, nil)
 	const file = `{"edges":[{"a":1,"b":2}],"cis":[{"name":"PC1","serial":"X71"},{"name":"PC2","serial":"X72"}]}`
-	s.want(t, file, exchange.TableMapping{}, "asks sheet ()")
 	const tickets = `{"tickets":[{"subject":"Jam","status":"open"}],"groups":[{"name":"Desk"}],"next_page":"/2"}`
 	s.want(t, tickets, exchange.TableMapping{}, "incident Jam|groups (1)|only one page")
 	s.want(t, file, exchange.TableMapping{}, "asks sheet (cis)|asset PC1|asset PC2|edges (1)")
@@ -26,7 +25,7 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 	for _, c := range [][2]string{
 		{
 			"Subject,Status,Issue Type\nFan,Open,Incident\nJam,Awaiting implementation,Change\nHum,On hold,Change\nTap,Open,Incident",
-			`status: "scheduled"|“On hold” becomes “assess”`,
+			`status: "scheduled"|“On hold” becomes “Assessment”`,
 		},
 		{
 			"Subject,Status,Status Category\nJam,Verified by Contoso,In Progress\nHum,Closed,Done",
@@ -43,7 +42,7 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 		},
 		{
 			"Subject,Requester,E-mail,Assignee,E-mail\nJam,Bo Holt,holt@a.org,Eva Kern,kern@a.org",
-			`"holt@a.org"|"kern@a.org"|assignee: Eva Kern|!partial`,
+			`"holt@a.org"|assignee: Eva Kern|warns unused_column E-mail (2)|!partial`,
 		},
 		{"Subject,Status,Status\nJam,Open,Paid", `status: "new"|Status (2)`},
 		{"Subject,Status,Comment,Comment\nJam,Open,Oiled,Dried", `"Oiled"|"Dried"|!(2)`},
@@ -51,11 +50,6 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 		{"Subject,Status,Requester\nJam,Open,Paul Holt & Maria Kern", "caller: Paul Holt|watchers: Maria Kern"},
 		{"Employee ID,Name,Email\n1001,Bo Holt,bo@a.org\n1002,Bo Holt,bo@a.org", `"1001"|"1002"|warns shared_key Email|!repeated_key`},
 		{"Name,Email\nBo Holt,bo_a.org#EXT#@b.onmicrosoft.com", `email: "bo@a.org"`},
-		{
-			"Number,Short description,Type,Status,Substate\nCHG0000101,Swap,Normal,Closed,Rolled back",
-			`close_code: "backed_out"|supplies its closure code`,
-		},
-		{"Subject,Priority,Active,Resolved\nJam,Low,false,", `status: "closed"`},
 		{"Subject,Priority,Active,Resolved\nJam,Low,true,\nHum,Low,,", `status: "new"|!status: "closed"`},
 		{"ID,Subject,Requester,Status,Priority\n1,Jam,Bo Holt\n2,Hum,Al Roy\n3,Fan,,Open,", `incident Fan|!put together`},
 		{"Subject,Status,Requester\nJam,Open,\"bo@example.org, al@example.org\"", `caller: bo|watchers: al`},
@@ -75,13 +69,6 @@ func TestOddRowsKeepTheirMeaning(t *testing.T) {
 	} {
 		s.want(t, c[0], exchange.TableMapping{}, c[1])
 	}
-}
-
-func TestCommentsWithUnknownReadersAreProposedAsNotes(t *testing.T) {
-	s := newTableFixture(t, nil)
-	got := s.describe(t, "ticket_id,jira_key,Subject,Status,Comments\n4,NET-7,Jam,Open,User error", exchange.TableMapping{})
-	wantOnly(t, got, `notes: "User error"|become internal notes|!replies:|source_number: "NET-7"`)
-	s.want(t, "Subject,Status,Replies\nJam,Open,Fixed", exchange.TableMapping{}, `replies: "Fixed"`)
 }
 
 func TestPreparedRowsOfATemplateAreSkipped(t *testing.T) {

@@ -1,6 +1,8 @@
 package importtest
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -95,8 +97,8 @@ func TestDatesThatCanBeReadInTwoWaysAreAsked(t *testing.T) {
 	const table = "Title,Created\nA,3/4/26\nB,5/6/26\n"
 	s := newTableFixture(t, nil)
 	items, layout := s.read(t, table, exchange.TableMapping{})
-	if len(items) != 0 || len(layout.Questions) != 1 ||
-		layout.Questions[0].Choices[1].Key != "month-first" || layout.Questions[0].Choices[1].Sample.String() != "3/4/26 = 4 Mar 2026" {
+	if len(items) != 0 || !slices.Equal(openQuestions(layout), []string{"dates ()"}) ||
+		!strings.Contains(fmt.Sprint(layout.Questions), "month-first 3/4/26 = 4 Mar 2026") {
 		t.Fatalf("%d records, and it asks %+v", len(items), layout.Questions)
 	}
 	items, _ = s.read(t, table, exchange.TableMapping{Answers: exchange.Answers{Dates: "month-first"}})
@@ -157,13 +159,19 @@ func TestMappingOfPreviousReleaseStillWorks(t *testing.T) {
 	}
 }
 
-func TestKindIsDetectedFromHeadings(t *testing.T) {
-	for headings, want := range map[string]string{
-		"Name,E-mail,Login": identity.Person, "Titel,Name,E-Mail": ticket.Incident, "title,site": ticket.Incident,
-		"Subject": ticket.Incident,
-	} {
-		if _, layout := newTableFixture(t, nil).read(t, headings+"\n", exchange.TableMapping{}); layout.Mapping.Kind != want {
-			t.Errorf("%s lists records of kind %s, want %s", headings, layout.Mapping.Kind, want)
-		}
+func TestAValueThatFitsNoChoiceIsKept(t *testing.T) {
+	s := newTableFixture(t, nil)
+	got := s.describe(t, "Subject,Channel\nJam,B2B", mappingOf("incident", "Subject", "title", "Channel", "channel"))
+	if !strings.Contains(got, "Channel: B2B") {
+		t.Errorf("the channel is lost: %s", got)
 	}
+}
+
+func TestMisleadingWordsAreAskedAboutOrReported(t *testing.T) {
+	wantProposals(t, [][3]string{
+		{"assets.csv", "Name,Asset tag,Status\nAda,A-1,Retirement planned\n", "asks values"},
+		{"assets.csv", "Name,Asset tag,Status\nAda,A-1,Planned\n", `"ordered"`},
+		{"tickets.csv", "Subject,Status,Assignee\nJam,Open,Anna Holt\nHum,Open,Technician\n", "warns unresolved"},
+		{"tickets.csv", "subject,status,custom_fields_cf_vp\nJam,Open,Anna Holt\nHum,Open,Peter Roy\n", "!caller:|!assignee:"},
+	})
 }

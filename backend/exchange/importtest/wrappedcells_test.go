@@ -49,11 +49,14 @@ func TestATicketTypeThatNamesNoRecordTypeIsKept(t *testing.T) {
 	})
 }
 
-func TestLoginsToolsAndPortsOfDevicesAreNoFields(t *testing.T) {
+func TestLoginsToolsAndPortsOfDevicesDoNotSilentlyBecomeFields(t *testing.T) {
 	wantProposals(t, [][3]string{
-		{"t.csv", "name,model,username,password,serial_port\nsw-1,S1,admin,x,COM1\nsw-2,S2,root,y,", "!person |!serial:"},
-		{"t.csv", "name,type,managed_by\npc-1,laptop,Microsoft Defender\npc-2,laptop,Jamf Pro", "!person "},
-		{"t.csv", "Service tag (Asset),Model,Serial number (Asset)\n6001,T14,X71\n6002,T14,X72", `serial: "X71"`},
+		{"t.csv", "name,model,username,password,serial_port\nsw-1,S1,admin,x,COM1\nsw-2,S2,root,y,", "asks|!serial:"},
+		{"t.csv", "name,type,managed_by\npc-1,laptop,Microsoft Defender\npc-2,laptop,Jamf Pro", "doubts managed_by"},
+		{
+			"t.csv", "Service tag (Asset),Model,Serial number (Asset)\n6001,T14,X71\n6002,T14,X72",
+			"doubts Serial number (Asset) (competing)",
+		},
 		{"t.csv", "Subject,Full name,Email,Contact ID\nJam,Eva Kern,eva@example.org,eva@example.org", "!assignee"},
 		{"t.csv", "Subject,Related issues\nJam,\"['IT-7', 'IT-8']\"", "IT-7|!['IT"},
 	})

@@ -13,10 +13,10 @@ var MentionsUnit = mentions(`it ict hr qa noc soc pmo finance accounting account
 	purchasing operations ops devops secops engineering development research security infosec infrastructure network networking platform
 	platforms support helpdesk help desk service services facilities administration management human resources logistics production
 	product design data database cloud systems customer information technology business reception warehouse office team dept department
-	group division vertrieb einkauf buchhaltung verwaltung ventas vendas finanzas financeiro sistemas soporte suporte rrhh ti rh
+	group division vertrieb einkauf buchhaltung verwaltung rh
 	comptabilite informatique asset assets stock spare pool shared storage inventory room lab conference meeting
 	server center centre floor front vacant available free unused unallocated common general public multiple various all staff users
-	libre disponible bodega almacen estoque livre frei lager broken faulty damaged lost stolen retired scrap disposed repair returned`)
+	libre disponible frei lager broken faulty damaged lost stolen retired scrap disposed repair returned`)
 
 // MentionsGivenName recognises some of the most common first names.
 var MentionsGivenName = mentions(`james john robert michael william david richard joseph thomas tom chris daniel matthew mark paul peter

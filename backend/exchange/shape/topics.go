@@ -15,7 +15,7 @@ var (
 		specialist administrator coordinator consultant designer technician supervisor representative executive clerk architect intern
 		associate secretary professor lecturer teacher nurse scientist recruiter receptionist chief head lead senior junior
 		leiter leiterin geschaftsfuhrer sachbearbeiter sachbearbeiterin buchhalter entwickler directeur directrice comptable ingenieur
-		technicien gerente analista tecnico директор менеджер инженер программист бухгалтер специалист начальник администратор`)
+		technicien`)
 	MentionsCompany = mentions(`inc ltd llc llp plc corp corporation company gmbh ag kg sarl bv pvt pty limited solutions technologies
 		systems supplies services industries enterprises traders electronics logistics`)
 	MentionsDevice = mentions(`laptop laptops notebook desktop desktops pc workstation computer computers server servers monitor printer

@@ -1,6 +1,9 @@
 package vocabulary
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // assetHeadings maps the headings of asset tables to fields.
 var assetHeadings = indexHeadings(map[string]string{
@@ -21,7 +24,7 @@ var assetHeadings = indexHeadings(map[string]string{
 	"supplier":     `supplier, reseller, fournisseur, lieferant`,
 	"order_number": `order number, purchase order, po number, invoice number, numéro de commande, bestellnummer`,
 	"purchased_at": `purchase date, purchased, purchased on, bought, bought on, date of purchase, date d'achat, kaufdatum`,
-	"price":        `price, purchase cost, purchase price, cost, value, valeur, prix, kaufpreis, anschaffungswert`,
+	"price":        `price, purchase cost, purchase price, cost, value, valeur, prix, kaufpreis, einzelpreis, anschaffungswert`,
 	"warranty_until": `warranty until, warranty, warranty end, warranty expires, warranty months, warranty expiration, garantie,
 		informations financières et administratives - durée de garantie, financial and administrative information - warranty duration`,
 	"notes":           `notes, asset notes, comment, comments, remarks, commentaires, bemerkung, bemerkungen`,
@@ -37,11 +40,14 @@ var assetHeadings = indexHeadings(map[string]string{
 // preferredHeadings outrank other columns for the same field. For example, the location that a device is checked out to is its actual
 // location.
 var preferredHeadings = []string{
-	"checkout type", "checked out to location", "item name", "remaining", "avail", "requested for", "opened for", "on behalf of",
+	"checkout type", "checked out to location", "item name", "remaining", "avail", "opened for", "on behalf of",
 }
 
 // IsPreferred reports whether a column outranks others that map to the same field.
-func IsPreferred(heading string) bool { return slices.Contains(preferredHeadings, Normalise(heading)) }
+func IsPreferred(heading string) bool {
+	plain := Normalise(heading)
+	return slices.Contains(preferredHeadings, plain) || strings.HasSuffix(plain, "requested for")
+}
 
 // IsFallback reports whether a column is used only when the others for the same field are empty.
 func IsFallback(kind, heading string) bool {
@@ -60,7 +66,7 @@ func IsAssetState(word string) bool { return assetStates[Normalise(word)] != "" 
 // assetStates maps words to asset states.
 var assetStates = indexSynonyms(map[string]string{
 	"ordered": `ordered, on order, in transit, bestellt, commandé, planned`,
-	"in_stock": `in stock, stock, returned, devolvido, devolvida, storage, unassigned, ready to deploy, deployable, available, pending, spare,
+	"in_stock": `in stock, stock, returned, storage, unassigned, ready to deploy, deployable, available, pending, spare,
 		in store, auf lager, lager, bereit zum herausgeben, einsatzbereit, ausstehend, ausstehende, verfügbar, en stock, disponible,
 		unused, not in use, not assigned, idle, inventory, staged, reserved, ready, free, warehouse, unallocated, unissued`,
 	"in_use": `in use, installed, issued, allocated, deployed, active, assigned, user, location, asset, checked out,
@@ -71,7 +77,7 @@ var assetStates = indexSynonyms(map[string]string{
 		needs maintenance, pending repair, awaiting repair, repairing, not working, out of order, failed, rma`,
 	"retired": `retired, archived, undeployable, broken - not fixable, lost/stolen, lost, stolen, missing, decommissioned,
 		out of service, ausgemustert, archiviert, nicht herausgebbar, außer betrieb, verloren, retiré, hors service, obsolete,
-		end of life, eol, written off, decommissioning, pending disposal, awaiting disposal, for disposal, to be disposed`,
+		inactive, end of life, eol, written off, decommissioning, pending disposal, awaiting disposal, for disposal, to be disposed`,
 	"disposed": `disposed, disposed of, scrapped, sold, recycled, donated, entsorgt, verkauft, verschrottet, mis au rebut, recyclé,
 		vendu, destroyed, discarded, scrap`,
 })
@@ -88,7 +94,7 @@ var classes = indexSynonyms(map[string]string{
 	"printer": `printer, printers, scanner, multifunction, mfp, drucker, imprimante, imprimantes, copier, plotter`,
 	"phone": `phone, phones, smartphone, smartphones, mobile phone, mobile phones, cell phone, voip phones, handy,
 		handys, mobiltelefon, telefone, téléphone, téléphones, mobile, mobile device, iphone`,
-	"server": `server, servers, rack server, rack mount chassis, blade, serveur, serveurs`,
+	"server": `server, servers, rack server, rack mount chassis, blade, hypervisor, serveur, serveurs`,
 	"virtual_machine": `virtual machine, virtual machines, vm, vms, machine virtuelle, vmware, virtualbox, hyper-v,
 		virtual server`,
 	"network_device": `network, networking, network device, network devices, network equipment, switch, switches, router,

@@ -9,7 +9,7 @@ import (
 
 var noValue = regexp.MustCompile(`^(none|(no one|nobody) (is )?\w+(ing|ed)|n a|tbd|` +
 	`not ?(set|specified|available|applicable|assigned)|unassigned|(no|without|keine?|ohne|` +
-	`aucune?|sans|sin|sem) (usuario|utilisateur|groupe?|gruppe|team|agent|assignee|owner|user|manager|department|abteilung|` +
+	`aucune?|sans) (utilisateur|groupe?|gruppe|team|agent|assignee|owner|user|manager|department|abteilung|` +
 	`company|location|standort|category|kategorie|priority|product|service|supplier|vendor|e ?mail|phone|value|data))$`)
 
 // IsNoValue reports whether a cell says in words that it is empty, as "No Group" does.
@@ -20,8 +20,7 @@ func IsNoValue(cell string) bool {
 	return cell == "NaN" || cell == "NaT" || noValue.MatchString(Normalise(cell))
 }
 
-const plainlyActive = `active, enabled, employed, current, aktiv, aktiviert, actif, activo, ativo, attivo, actief, работает, активен,
-	активный, aktywny, aktif`
+const plainlyActive = `active, enabled, employed, current, aktiv, aktiviert, actif`
 
 // QualifiesActive reports whether a word for an active person says more than that, as "On leave" does.
 func QualifiesActive(word string) bool {
@@ -35,9 +34,9 @@ var (
 
 	activeWords = indexSynonyms(map[string]string{
 		"yes": plainlyActive + `, on leave, probation, on probation, leave, leave of absence, notice period, onboarding, vacation`,
-		"no": `inactive, disabled, deactivated, suspended, terminated, resigned, retired, left, former, inaktiv, deaktiviert, inactif, inactivo, inativo,
-		terminated for cause, exited, offboarded, deprovisioned, separated, archived, deleted, not active, desligado,
-		removed, fired, dismissed, ausgeschieden, ausgetreten, demitido, baja, uit dienst, удален, уволен, уволена, nieaktywny`,
+		"no": `inactive, disabled, deactivated, suspended, terminated, resigned, retired, left, former, inaktiv, deaktiviert, inactif,
+		terminated for cause, exited, offboarded, deprovisioned, separated, archived, deleted, not active,
+		removed, fired, dismissed, ausgeschieden, ausgetreten`,
 	})
 	negatedHeading = regexp.MustCompile(`disabled|inactive|suspended|block`)
 )
@@ -63,7 +62,7 @@ func knownState(plain string) string {
 	switch {
 	case states[plain] != "" || assetStates[plain] != "" || snipeITStates(plain) != nil:
 		return plain
-	case slices.Contains([]string{"pending", "waiting", "awaiting", "esperando", "pendiente", "aguardando", "wachten", "wacht"}, first):
+	case slices.Contains([]string{"pending", "waiting", "awaiting"}, first):
 		return "on hold"
 	case first == "closed" || first == "resolved" || first == "escalated":
 		return first
@@ -114,9 +113,8 @@ func KindOfNumber(number string) string {
 
 // emptyWords stand for a missing name, besides those that IsNoValue knows.
 var emptyWords = compactSet(`na, nil, null, empty, unknown, undefined, unspecified, not defined, not known, not provided, tba,
-	tbc, to be determined, unbekannt, keine, keine angabe, nicht zugewiesen, inconnu, aucun, aucune, non renseigné, desconocido, ninguno,
-	sin asignar, no aplica, sin datos, nenhum, desconhecido, não informado, não se aplica, onbekend, nvt, sconosciuto, nessuno, нет данных,
-	no asignado, select, select one, please select, bitte wählen, bitte auswählen, selecciona, seleccione, selecione, sélectionner`)
+	tbc, to be determined, unbekannt, keine, keine angabe, nicht zugewiesen, inconnu, aucun, aucune, non renseigné,
+	select, select one, please select, bitte wählen, bitte auswählen, sélectionner`)
 
 // IsEmptyName reports whether a cell that should name something, such as a location, says that there is nothing.
 func IsEmptyName(cell string) bool {

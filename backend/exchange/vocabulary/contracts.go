@@ -7,8 +7,8 @@ var contractWords = map[string]map[string]string{
 		"under_review": `under review, in review, wird geprüft, in prüfung`,
 		"approved":     `approved, genehmigt, approuvé`,
 		"active":       `active, ongoing, renewed, expiring, expiring soon, pending renewal, running, in force, current, läuft, laufend, aktiv, gültig, actif, en vigueur`,
-		"expired":      `expired, completed, closed, ended, abgelaufen, ausgelaufen, expiré, échu, 已到期, 已过期`,
-		"terminated":   `terminated, cancelled, canceled, beendet, gekündigt, résilié, 中止, 终止, 已终止`,
+		"expired":      `expired, completed, closed, ended, abgelaufen, ausgelaufen, expiré, échu`,
+		"terminated":   `terminated, cancelled, canceled, beendet, gekündigt, résilié`,
 	}),
 	"notice_unit": indexSynonyms(map[string]string{
 		"days": `day, days, tag, tage, tagen, jour, jours`, "weeks": `week, weeks, woche, wochen, semaine, semaines`,

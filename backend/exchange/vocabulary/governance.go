@@ -11,8 +11,8 @@ var governanceHeadings = map[string]map[string]string{
 	"risk": indexHeadings(map[string]string{
 		Number: `risk id, risk no, risiko id, risiko nr`, "title": `risk, risk name, risk title, risiko`,
 		"description": `risk description, risikobeschreibung`,
-		"owner":       `risk owner, risikoeigner`, "likelihood": `probability, wahrscheinlichkeit`,
-		"risk_impact": `severity, auswirkung, schadenshöhe, schadensausmaß, gravité, gravedad, gravidade, severidad, severidade`,
+		"owner":       `risk owner, risikoeigner`, "likelihood": `likelihood, probability, wahrscheinlichkeit`,
+		"risk_impact": `severity, auswirkung, schadenshöhe, schadensausmaß, gravité`,
 		"review_on":   `review date, next review, wiedervorlage`,
 	}),
 	"access": indexHeadings(map[string]string{
@@ -25,21 +25,21 @@ var governanceHeadings = map[string]map[string]string{
 // governanceWords are the words of such tables, by field.
 var governanceWords = map[string]map[string]string{
 	"status": indexSynonyms(map[string]string{
-		"identified": `open, new, offen, neu, erkannt`, "treated": `in progress, mitigating, in behandlung`, "accepted": `akzeptiert`,
-		"granted": `active, enabled, aktiv, erteilt`, "revoked": `disabled, removed, inactive, gesperrt, entzogen`,
+		"identified": `open, new, not started, offen, neu, erkannt`, "treated": `in progress, mitigate, mitigating, in behandlung`,
+		"accepted": `accept, akzeptiert`,
+		"granted":  `active, enabled, aktiv, erteilt`, "revoked": `disabled, removed, inactive, gesperrt, entzogen`,
 	}),
 	"likelihood": ratings, "risk_impact": ratings,
 }
 
 var ratings = indexSynonyms(map[string]string{
 	"1": `very low, rare, slight, negligible, insignificant, sehr gering, selten, unbedeutend, very unlikely, highly unlikely, remote,
-		minimal, lowest, least, niedrigste, geringste, vl, raro, insignificante`,
-	"2": `low, unlikely, minor, niedrig, gering, unwahrscheinlich, improbable, seldom, marginal, l, improvável`,
-	"3": `medium, possible, moderate, serious, mittel, möglich, spürbar, occasional, med, m, posible, possível`,
-	"4": `high, likely, major, hoch, wahrscheinlich, schwer, probable, significant, h, provável`,
+		minimal, lowest, least, niedrigste, geringste, vl`,
+	"2": `low, unlikely, minor, niedrig, gering, unwahrscheinlich, improbable, seldom, marginal, l`,
+	"3": `medium, possible, moderate, serious, mittel, möglich, spürbar, occasional, med, m`,
+	"4": `high, likely, major, hoch, wahrscheinlich, schwer, probable, significant, h`,
 	"5": `very high, almost certain, severe, ruinous, catastrophic, sehr hoch, fast sicher, existenzbedrohend, critical,
-		extreme, certain, very likely, highly likely, frequent, highest, worst, höchste, vh, casi seguro,
-		quase certo, catastrófico`,
+		extreme, certain, very likely, highly likely, frequent, highest, worst, höchste, vh`,
 })
 
 // Rating returns the number of a risk's likelihood or impact, such as "3" for "3 - Possible" and "Possible (3)". It returns "" for other

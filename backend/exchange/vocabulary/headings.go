@@ -43,7 +43,7 @@ var ticketHeadings = indexHeadings(map[string]string{
 	"location": `location, ort, lieu, raum, room, place, gebäude, building, floor, etage, stockwerk, site, standort, office, branch, branch office,
 		niederlassung, filiale, campus, agence`,
 	"tags":     `tags, labels, tag, label, schlagworte, schlagwörter, stichwörter, stichworte, étiquettes, mots-clés`,
-	"watchers": `watchers, watch list, beobachter, observateurs, observateur, interesados, cc, watcher, custom field (request participants)`,
+	"watchers": `watchers, watch list, beobachter, observateurs, observateur, cc, watcher, custom field (request participants)`,
 	"resolved_at": `resolved, resolved at, resolved time, resolved on, resolved date, solved at, solution date, resolution date,
 		date de résolution, résolu le, gelöst am, erledigt am, behoben am`,
 	"closed_at": `closed, closed at, closed time, closed on, closed date, closing date, close date, date de clôture, clos le,
@@ -67,7 +67,7 @@ var personHeadings = indexHeadings(map[string]string{
 
 	"superior": `manager, manager email, reports to, line manager, reporting manager, reporting to, direct manager,
 		manager user principal name, manager upn, manager name, manager display name,
-		jefe, gestor, supervisor, vorgesetzter, vorgesetzte, führungskraft`,
+		supervisor, vorgesetzter, vorgesetzte, führungskraft`,
 })
 
 // Headings returns the fields that a heading may name in tables of the kind, the likeliest first. The caller checks which of them the
@@ -163,9 +163,11 @@ func hasAny(normalised []string, wanted ...string) bool {
 // ambiguousHeadings lists, by kind, the synonyms that lists use for different things. The empty kind stands for all.
 var ambiguousHeadings = map[string]map[string]bool{
 	"":         compactSet(`value`),
-	"incident": compactSet(`department, abteilung`),
-	"request":  compactSet(`department, abteilung`),
-	"asset":    compactSet(`vendor, date`),
+	"incident": compactSet(`department, abteilung, client`),
+	"problem":  compactSet(`department, abteilung`),
+	"request":  compactSet(`department, abteilung, client`),
+	"asset":    compactSet(`vendor, date, managed by, username`),
+	"supplier": compactSet(`group, department, abteilung`),
 	"person":   compactSet(`user id, role, rolle, group`),
 	"contract": compactSet(`date, client, customer, company`),
 	"licence":  compactSet(`email`),
@@ -180,6 +182,8 @@ func IsAmbiguous(kind, heading string) bool {
 var otherMeanings = map[string]map[string]string{
 	"login":           {"userid": "employee_number"},
 	"roles":           {"role": "job_title", "rolle": "job_title"},
+	"site":            {"site": "work_location", "standort": "work_location"},
+	"risk_effect":     {"consequence": "risk_impact"},
 	"name":            {"name": "user"},
 	"title":           {"problem": "links"},
 	"resolution_code": {"resolution": "resolution_text"},
@@ -192,6 +196,12 @@ func OtherMeaning(field, heading string) string { return otherMeanings[field][co
 // IsKnownHeading reports whether a text is a usual heading in the lists of any kind.
 func IsKnownHeading(text string) bool {
 	plain := compact(text)
+	for kind := range kindNouns {
+		rest, hasNoun := AfterNoun(kind, text)
+		if hasNoun && slices.Contains([]string{"name", "id", "number", "description"}, rest) || governanceHeadings[kind][plain] != "" {
+			return true
+		}
+	}
 	return ticketHeadings[plain]+personHeadings[plain]+assetHeadings[plain]+supplyHeadings[plain]+dueHeadings[plain] != "" ||
 		len(otherFields()[plain])+len(germanFields()[plain]) > 0 || IsNamePart(text) || weakHeadings()[[2]string{"", plain}] != nil
 }

@@ -35,7 +35,7 @@ var postalOrder = []string{Building, "floor", "room", "street", "city", "region"
 
 var (
 	headingNumber = regexp.MustCompile(`\d+`)
-	houseNumber   = regexp.MustCompile(`^(house|street|haus|huis)(no|nr|number|nummer)$`)
+	houseNumber   = regexp.MustCompile(`^(house|street|haus)(no|nr|number|nummer)$`)
 	laterLine     = regexp.MustCompile(`[2-9]\D*$`) // as in "Address 2"
 	// electronicAddress matches the joined headings of addresses that are not postal.
 	electronicAddress = regexp.MustCompile(`mail(ad|$)|email|^ip|^mac|web|url|internet|^(status|state)of`)

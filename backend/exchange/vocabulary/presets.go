@@ -92,13 +92,25 @@ var presets = []Preset{
 	{
 		Name: "entra", Kinds: people, signs: []string{"user principal name", "user name [userPrincipalName] required"},
 		fields: indexHeadings(map[string]string{
-			"title": `name [displayName] required`, "email": `user name [userPrincipalName] required`, "job_title": `job title [jobTitle]`,
+			"title": `name [displayName] required`, "login": `user name [userPrincipalName] required`, "job_title": `job title [jobTitle]`,
 			"department": `department [department]`, "mobile_phone": `mobile phone [mobile]`, "phone": `office phone [telephoneNumber]`,
+			"active": `block sign in (yes/no) [accountEnabled] required`,
 		}),
 	},
 	{Name: ServiceNow, Kinds: assets, signs: []string{"install_status", "model_category", "sys_class_name, serial_number"}},
+	{
+		Name: ServiceNow, Kinds: []string{"request"},
+		signs:  []string{"number, request_item.u_requested_for", "number, request.requested_for"},
+		fields: indexHeadings(map[string]string{"caller": `request_item.u_requested_for, request.requested_for, opened_by`}),
+	},
 	{Name: ServiceNow, Kinds: work, tool: ServiceNow, signs: []string{"number, sys_created_on", "number, caller_id"}},
-	{Name: Jira, Kinds: work, tool: Jira, fields: indexHeadings(map[string]string{"resolution_code": `resolution`, "": `creator`})},
+	{
+		Name: Jira, Kinds: work, tool: Jira, signs: []string{"key, fields.summary"},
+		fields: indexHeadings(map[string]string{
+			"resolution_code": `resolution, fields.resolution`, TicketKind: `issue type, fields.issuetype`,
+			"replies": `fields.comment.comments`, "": `creator`,
+		}),
+	},
 	{
 		Name: GLPI, Kinds: assets,
 		signs: []string{"entity, serial number", "entité, numéro de série",

@@ -66,7 +66,7 @@ func IsIdentifier(kind, heading string) bool {
 	return found && numberWords[rest]
 }
 
-var numberWords = compactSet(`id, n, no, nr, nro, num, number, numero, nummer, nomor, #, cod, code, codigo, ref, reference`)
+var numberWords = compactSet(`id, n, no, nr, num, number, numero, nummer, #, code, ref, reference`)
 
 // IsNoun reports whether a normalised word names the records of a kind.
 func IsNoun(kind, word string) bool {
@@ -81,7 +81,7 @@ func IsKeyHeading(heading string) bool {
 
 // fillers lists the words of a heading that add nothing to the name of a field, by the type of its values. The empty type stands for all.
 var fillers = map[string]map[string]bool{
-	"":       compactSet(`of, the, in, current, u, s, der, des`),
+	"":       compactSet(`of, the, in, current, u, s, fields, der, des`),
 	"time":   compactSet(`date, time, datetime, timestamp, at, on, datum, zeit, uhrzeit, am, dd, mm, yy, yyyy, tt, jj, jjjj, hh, ss`),
 	"money":  compactSet(`total, amount, per, euro, euros, betrag`),
 	"choice": compactSet(`level, label, name, stufe`),
@@ -102,7 +102,7 @@ var kindStems = [][2]string{
 	{"supplier", "supplier vendor lieferant"}, {"problem", "problems probleme"}, {"risk", "risk risik"},
 	{"asset", "asset inventar inventory device computer hardware laptop server gerate rechner"},
 	{"supply", "consumable supplies verbrauchs"}, {"incident", "ticket incident storung"}, {"request", "requests anfragen"},
-	{"article", "article knowledge faq"}, {"person", "user employee staff people person benutzer mitarbeit"},
+	{"article", "article knowledge faq"}, {"person", "user employee staff people person contacts benutzer mitarbeit"},
 	{"location", "location standorte rooms buildings raume"}, {"team", "teams"}, {"service", "services"},
 }
 

@@ -70,7 +70,7 @@ func indexAmbiguousSynonyms(lists map[string]string) func() map[string][]string 
 
 // booleans are the words for yes and no.
 var booleans = indexSynonyms(map[string]string{
-	"yes": `yes, y, true, ja, j, wahr, oui, vrai, sí, sim, x, 1, on`, "no": `no, n, false, nein, falsch, non, não, nee, faux, 0, off`,
+	"yes": `yes, y, true, ja, j, wahr, oui, vrai, x, 1, on`, "no": `no, n, false, nein, falsch, non, faux, 0, off`,
 })
 
 // ParseBool parses a word for yes or no; known is false for any other word.
@@ -82,7 +82,7 @@ func ParseBool(word string) (yes, known bool) {
 // nobody lists the words that mean no person or team.
 var nobody = indexSynonyms(
 	map[string]string{"nobody": `no agent, unassigned, not assigned, nobody, no one, none, n/a, na, not set, niemand, nicht zugewiesen, keine, keiner, offen,
-	non assigné, non attribué, aucun, personne, unknown, unbekannt, inconnu, sin asignar, não atribuído, non assegnato, null, nil`})
+	non assigné, non attribué, aucun, personne, unknown, unbekannt, inconnu, null, nil`})
 
 // IsNobody reports whether a cell that should name a person or a team says that there is none.
 func IsNobody(cell string) bool {

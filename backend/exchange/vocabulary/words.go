@@ -11,7 +11,7 @@ var states = indexSynonyms(map[string]string{
 	"new": `new, draft, requested, not started, neu, nouveau, nouvelle, open, offen, ouvert, ouverte, to do, todo,
 		backlog, selected for development, waiting for support, reopened, wieder offen, submitted, registered, eröffnet, gemeldet,
 		reported, opened, re-opened, reopen, created, logged, received, unassigned, unresolved, triage, needs triage, untriaged,
-		queued, na fila, en cola, proposed, wishlist, icebox, idea, ready for development`,
+		queued, proposed, wishlist, icebox, idea, ready for development`,
 	"assigned": `assigned, zugewiesen, processing (assigned), processing (planned), en cours (attribué),
 		en cours (planifié), in bearbeitung (zugewiesen), in bearbeitung (geplant), attribué, zugeteilt, acknowledged, triaged`,
 	"in_progress": `in progress, work in progress, active, processing, in bearbeitung, en cours, wip, started,
@@ -58,8 +58,8 @@ var risks = map[string]string{"1": "very high", "2": "high", "3": "moderate", "4
 var levels = indexSynonyms(map[string]string{
 	"1": `critical, highest, very high, urgent, high, hoch, sehr hoch, kritisch, haute, très haute, yes, ja, oui,
 		extensive / widespread, x, true, wahr, vrai,
-		major, severe, emergency, immediate, extensive, widespread, organisation, organization, organisatie, enterprise, company, all users`,
-	"2": `medium, moderate, normal, mittel, moyenne, normale, significant / large, significant, med, department, team, group, afdeling,
+		major, severe, emergency, immediate, extensive, widespread, organisation, organization, enterprise, company, all users`,
+	"2": `medium, moderate, normal, mittel, moyenne, normale, significant / large, significant, med, department, team, group,
 		abteilung, multiple users`,
 	"3": `low, lowest, very low, niedrig, sehr niedrig, gering, basse, très basse, no, nein, non,
 		moderate / limited, minor / localized, false, falsch, faux,
@@ -67,19 +67,19 @@ var levels = indexSynonyms(map[string]string{
 })
 
 var channels = indexSynonyms(map[string]string{
-	"phone": `phone, telephone, telefon, téléphone, call, ivr, anruf, telefonisch, phone call, voice, hotline, llamada, telefone`,
-	"email": `email, e-mail, mail, courriel, correo, correo electrónico, outbound email`,
+	"phone": `phone, telephone, telefon, téléphone, call, ivr, anruf, telefonisch, phone call, voice, hotline`,
+	"email": `email, e-mail, mail, courriel, outbound email`,
 	"self_service": `web, portal, self-service, self service, web form, webformular, portail, formulaire, api, web portal, helpdesk,
-		website, online, form, mobile app, feedback widget, autoatendimento, autoservicio, libre-service`,
+		website, online, form, mobile app, feedback widget, libre-service`,
 	"chat": `chat, virtual agent, teams, slack, whatsapp, messenger, live chat, chatbot, telegram, sms`,
 	"walk_in": `walk-in, walk in, walk-up, walkup, in person, direct opening, direct, persönlich, en personne,
-		mondeling, balie, presencial, verbal`,
+		verbal`,
 	"monitoring": `monitoring, event, alert, überwachung, supervision, event management`,
 })
 
 var changeTypes = indexSynonyms(map[string]string{
-	"standard": `pre-approved, preapproved, routine, estándar, padrão`, "normal": `comprehensive, normale`,
-	"emergency": `expedited, urgent, emergencia, emergência, emergencial`,
+	"standard": `pre-approved, preapproved, routine`, "normal": `comprehensive, normale`,
+	"emergency": `expedited, urgent`,
 })
 
 var serviceStages = indexSynonyms(map[string]string{
@@ -179,7 +179,7 @@ var changeStates = indexSynonyms(map[string]string{
 	"authorize": `in review, under review, pending review, awaiting review, pending approval, awaiting approval, waiting for approval,
 		approval pending, in approval, authorise, authorization, cab, cab review, pending cab, awaiting cab, cab approval,
 		awaiting cab approval, pending cab approval`,
-	"scheduled": `authorized, authorised, accepted, cab approved, genehmigt, aprobado, aprovado, approuvé,
+	"scheduled": `authorized, authorised, accepted, cab approved, genehmigt, approuvé,
 		awaiting implementation, pending implementation, waiting for implementation, ready for implementation, awaiting deployment`,
 	"implement": `implementing, in implementation`,
 	"closed":    `deployed, applied`,
@@ -194,4 +194,4 @@ func IsStatusCategory(heading string) bool {
 }
 
 var statusCategoryHeadings = compactSet(`status category, state category, status type, state type, Statuskategorie, catégorie d'état,
-	categoría de estado, categoria do status, fields.status.statusCategory.name`)
+	fields.status.statusCategory.name`)
