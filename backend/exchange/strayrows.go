@@ -1,12 +1,15 @@
 package exchange
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/shape"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
@@ -66,10 +69,23 @@ func (t *Table) beginsOtherTable(cells []string) bool {
 }
 
 // strayRows are the rows that can be read, but may not be one record each.
-type strayRows struct{ hidden, swallowing, headings, untitled occurrences }
+type strayRows struct{ hidden, swallowing, headings, untitled, namesakes, requesters occurrences }
 
 // findStrays counts a row among the strays that it belongs to.
-func (t *Table) findStrays(row tabular.Row) {
+func (s *surveyor) findStrays(row tabular.Row) {
+	t := s.table
+	if t.kind.Name == identity.Person && t.snipe == nil {
+		name := normaliseName(t.explicitTitle(row.Cells))
+		t.strays.namesakes.addIf(name != "" && s.names[name], row)
+		s.names[name] = true
+	}
+	if t.hasField(trait.FieldCaller) {
+		if who := t.requesterOf(row.Cells); who.name != "" && who.address != "" {
+			name, address := normaliseName(who.name), strings.ToLower(who.address)
+			s.partners[name], s.partners[address] = cmp.Or(s.partners[name], address), cmp.Or(s.partners[address], name)
+			t.strays.requesters.addIf(name != address && (s.partners[name] != address || s.partners[address] != name), row)
+		}
+	}
 	t.strays.hidden.addIf(row.Hidden, row)
 	t.strays.swallowing.addIf(slices.ContainsFunc(row.Cells, t.holdsRow), row)
 	t.strays.headings.addIf(t.beginsOtherTable(row.Cells), row)
@@ -107,6 +123,20 @@ func (s strayRows) describe() (texts []i18n.Text) {
 		texts = append(texts, i18n.T(
 			"exchange.assumedTitles",
 			"Rows without a name or title are named after their other values ({{.count}}, the first in line {{.line}}). If they are not records, delete them.",
+			"count", o.count, "line", strconv.Itoa(o.line),
+		))
+	}
+	if o := s.namesakes; o.count > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedNamesakes",
+			"Some rows repeat the name of an earlier one ({{.count}}, the first in line {{.line}}). If their other values differ, they may become separate people.",
+			"count", o.count, "line", strconv.Itoa(o.line),
+		))
+	}
+	if o := s.requesters; o.count > 0 {
+		texts = append(texts, i18n.T(
+			"exchange.assumedRequesters",
+			"Some requesters have several email addresses, or share one ({{.count}}, the first in line {{.line}}). Check the new people for duplicates.",
 			"count", o.count, "line", strconv.Itoa(o.line),
 		))
 	}

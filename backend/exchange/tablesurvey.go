@@ -71,6 +71,8 @@ type surveyor struct {
 	table    *Table
 	evidence []dates.Evidence
 	words    map[FoundWord]int // index in Layout.Words
+	names    map[string]bool   // of the people so far
+	partners map[string]string // the first address of each requester's name, and the first name of each address
 	zone     string
 	comma    string // a sample tag cell that contains a comma
 
@@ -106,6 +108,7 @@ func (t *Table) scanRows() error {
 	t.Samples, t.hasUnusedText = make([][]string, len(t.Headings)), make([]bool, len(t.Headings))
 	t.filledRows, t.gaps.end, t.decimalMarks = make([]int, len(t.Headings)), map[choiceWord]int{}, map[int]int{}
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}, rowCounts: rowCounts{}}
+	s.names, s.partners = map[string]bool{}, map[string]string{}
 	s.categoryColumn, s.categories = slices.IndexFunc(t.Headings, vocabulary.IsStatusCategory), map[string]string{}
 	s.versions, t.rowsByNumber = map[string][]rowVersion{}, map[string]int{}
 	s.firstRows, t.laterRows = map[nameKey]tabular.Row{}, map[string][][]string{}
@@ -122,7 +125,7 @@ func (t *Table) scanRows() error {
 		}
 		if row.Problem.IsZero() {
 			s.inspectRow(row)
-			t.findStrays(row)
+			s.findStrays(row)
 			s.collectSeat(row)
 			t.collectInstallation(row.Cells)
 			s.collectVersion(row)

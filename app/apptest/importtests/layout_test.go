@@ -3,7 +3,6 @@ package importtests_test
 import (
 	"archive/zip"
 	"errors"
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -11,37 +10,6 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/exchange/imports"
 )
-
-func TestTheLayoutShowsTheQuestionsOfACorrectionAndChangesNothing(t *testing.T) {
-	p := apptest.New(t)
-	path := "/imports/" + p.PlanImport(t, "Title,Status,Xq\nJam,New,3/4/2026\n").ID
-	before := p.Body(t, path)
-	table := apptest.Post[imports.ImportTable](
-		t, p, path+"/layout", imports.ImportCorrections{Columns: map[string]string{"Xq": "created_at"}},
-	)
-	if !slices.ContainsFunc(table.Questions, func(q imports.ImportQuestion) bool { return q.About == "dates" }) {
-		t.Errorf("the questions are %v", table.Questions)
-	}
-	if after := p.Body(t, path); after != before {
-		t.Errorf("the import changed from %s to %s", before, after)
-	}
-}
-
-func TestTheOutcomeOfACorrectionIsShownAndChangesNothing(t *testing.T) {
-	p := apptest.New(t)
-	path := "/imports/" + p.PlanImport(t, "Title,Status\nJam,New\nToner,Xqz\n").ID
-	before := p.Body(t, path)
-	for status, want := range map[string]int{"Other": 1, "Xqz": 2} {
-		corrections := imports.ImportCorrections{Words: map[string]map[string]string{"status": {status: "new"}}}
-		plan := apptest.Post[imports.ImportPlan](t, p, path+"/outcome", corrections)
-		if plan.Create["incident"] != want || plan.Failed != 2-want || len(plan.Preview) == 0 {
-			t.Errorf("with %s mapped, the plan is %+v", status, plan)
-		}
-	}
-	if after := p.Body(t, path); after != before {
-		t.Errorf("the import changed from %s to %s", before, after)
-	}
-}
 
 func TestAPageGetsTheTitleThatWasTypedInThePreview(t *testing.T) {
 	p := apptest.New(t)

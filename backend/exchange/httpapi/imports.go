@@ -52,14 +52,6 @@ func (s routes) registerImportsAndExport(router *web.Router) {
 		router, http.MethodPost, "/imports/{id}/dry-run", "plan-import", "Preview the import without changing anything", s.planImport,
 	)
 	web.Handle(
-		router, http.MethodPost, "/imports/{id}/layout", "preview-import-layout", "Show how corrections would change a table's layout",
-		s.previewLayout,
-	)
-	web.Handle(
-		router, http.MethodPost, "/imports/{id}/outcome", "preview-import-outcome", "Show what the import would do with corrections",
-		s.previewOutcome,
-	)
-	web.Handle(
 		router, http.MethodPost, "/imports/{id}/save-mapping", "save-import-mapping", "Save a table's mapping for the site", s.saveMapping,
 	)
 	web.Handle(
@@ -119,27 +111,6 @@ func (s routes) planImport(ctx context.Context, in *planInput) (*web.Body[import
 	return s.withImport(ctx, "api.planImport", in.ID, func(x *imports.Imports) error {
 		return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections)
 	})
-}
-
-type layoutInput struct {
-	ImportPath
-	Body imports.ImportCorrections
-}
-
-func (s routes) previewLayout(ctx context.Context, in *layoutInput) (*web.Body[imports.ImportTable], error) {
-	im, err := s.imports(ctx, "api.previewLayout")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(im.Layout(ctx, in.ID, in.Body))
-}
-
-func (s routes) previewOutcome(ctx context.Context, in *layoutInput) (*web.Body[imports.ImportPlan], error) {
-	im, err := s.imports(ctx, "api.previewOutcome")
-	if err != nil {
-		return nil, err
-	}
-	return web.Respond(im.Outcome(ctx, in.ID, in.Body))
 }
 
 type saveMappingInput struct {

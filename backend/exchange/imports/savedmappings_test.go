@@ -69,11 +69,11 @@ func TestCorrectionsChangeWhatTheyName(t *testing.T) {
 	}
 	none := ""
 	got, err := applyCorrections(mapping, &ImportCorrections{
-		Key: &none, Columns: map[string]string{"Wer": "", "Wo": "location"}, Words: map[string]map[string]string{"status": {"b": "closed"}},
+		Key: &none, Words: map[string]map[string]string{"status": {"b": "closed"}},
 		Answers: map[string]string{"dates": "day-first"},
 	})
 	want := exchange.TableMapping{
-		Kind: "incident", Fields: map[string]string{"Was": "title", "Wo": "location"},
+		Kind: "incident", Fields: mapping.Fields,
 		Words: map[string]exchange.Words{"status": {"a": "new", "b": "closed"}}, Answers: exchange.Answers{Dates: "day-first"},
 	}
 	if err != nil || !reflect.DeepEqual(got, want) {

@@ -17,9 +17,9 @@ func TestAWrittenMappingIsReadBackWhateverItsWords(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		read, _, err := new(Imports).mappingFor(&source{mapping: string(written)})
-		if err != nil || !reflect.DeepEqual(read.Mapping, mapping) {
-			t.Errorf("%q is read back as %+v (%v)", word, read.Mapping, err)
+		read, err := parseMapping(string(written))
+		if err != nil || !reflect.DeepEqual(read, mapping) {
+			t.Errorf("%q is read back as %+v (%v)", word, read, err)
 		}
 	}
 }

@@ -1,11 +1,13 @@
 package importtest
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
@@ -66,10 +68,7 @@ func TestTablesThatWereImportedWronglyAreRightOrAskedAbout(t *testing.T) {
 		mapping.SetWord("active", "Preboarding", key)
 		s.want(t, file("preboarding"), mapping, want+"|Lind active: true|Varga active: false|!asks|!line ")
 	}
-	_, err := exchange.ReadTable(strings.NewReader(file("quoted-rows")), exchange.TableMapping{}, s.kinds, s.around)
-	if fault.CodeOf(err) != fault.Invalid || !strings.Contains(err.Error(), "in quotation marks as a whole") {
-		t.Errorf("rows that are quoted as a whole give %v", err)
-	}
+	s.want(t, file("quoted-rows"), exchange.TableMapping{}, `Lind job_title: "Director, Finance"|Reyl phone: "+33 1 99 00 12 35"|!asks`)
 	grouped, _ := s.read(t, file("grouped-numbers-1"), exchange.TableMapping{})
 	s.startWith(t, grouped)
 	s.want(t, file("grouped-numbers-2"), exchange.TableMapping{}, "line 2: |line 3: |!incident ")
@@ -210,6 +209,20 @@ func TestEqualRowsWithoutAnIdentifierAreSuggestedAsSeparateRecords(t *testing.T)
 		}
 		if len(created) != want {
 			t.Errorf("the answer %q gives %d assets, want %d:\n%s", answer, len(created), want, formatItems(items))
+		}
+	}
+}
+
+func TestPeopleWhoMayBeDuplicatesAreAnnounced(t *testing.T) {
+	for table, want := range map[string]string{
+		"Name,Department\nBo Holt,Sales\nBo Holt,Legal\n":                          "repeat the name of an earlier one",
+		"Title,Requester,Email\nJam,Bo Holt,a@b.example\nHum,Al Roy,a@b.example\n": "several email addresses, or share one",
+	} {
+		s := newParisFixture(t)
+		read, err := exchange.ReadTable(strings.NewReader(table), exchange.TableMapping{}, s.kinds, s.around)
+		says := func(text i18n.Text) bool { return strings.Contains(text.String(), want) }
+		if err != nil || !slices.ContainsFunc(read.Assumptions, says) {
+			t.Errorf("%q gives %v and %v", table, read.Assumptions, err)
 		}
 	}
 }

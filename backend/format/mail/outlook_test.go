@@ -25,7 +25,8 @@ func TestOutlooksSymbolsAndListsKeepTheirMeaning(t *testing.T) {
 		},
 		{
 			step("3.", "Stop") + outlookItem("l1 level2", "Calibri", "a)", "Web") + outlookItem("l1 level3", "Courier New", "o", "Cache") +
-				"<p class=MsoNormal>&nbsp;</p>" + step("4.", "Start") + "<p class=MsoListParagraph>Wait</p><p>Then</p>" + step("5.", "Test"),
+				"<p class=MsoNormal>&nbsp;</p>" + step("4.", "Start") + "<p class=MsoListParagraph>Wait</p><p>Then</p>" +
+				step("5.", "Test"),
 			`<ol start="3"><li>Stop<ul><li>a) Web<ul><li>Cache</li></ul></li></ul></li><li>StartWait</li></ol>Then` +
 				`<ol start="5"><li>Test</li></ol>`,
 		},

@@ -41,10 +41,39 @@ func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	if err := t.readHeadings(rows); err != nil {
 		return nil, err
 	}
-	if len(t.Headings) == 1 && quotedLine.MatchString(t.Headings[0]) {
+	if len(t.Headings) != 1 || !quotedLine.MatchString(t.Headings[0]) {
+		return t, nil
+	}
+	separator := quotedCell.FindString(t.Headings[0])
+	if separator == "" {
 		return nil, invalidFileError(quotedLinesMessage, nil)
 	}
-	return t, nil
+	t = &Table{Options: t.Options, Remarks: t.Remarks, allowsShortRows: func() (bool, error) { return false, nil }}
+	if err := rewind(from); err != nil {
+		return nil, err
+	}
+	rows = t.newRowReader(from)
+	t.guards = rows.guards
+	return t, t.readHeadings(quotedRows{rows, rune(separator[0])})
+}
+
+// quotedCell matches a separator before a quoted cell.
+var quotedCell = regexp.MustCompile(`[,;]"`)
+
+// quotedRows reads a file whose lines are each quoted as a whole, as a spreadsheet saves a CSV file that it has opened in one column.
+type quotedRows struct {
+	lines     *delimitedReader
+	separator rune
+}
+
+func (q quotedRows) next() (Row, error) {
+	line, err := q.lines.next()
+	if err != nil || trimmedWidth(line.Cells) != 1 {
+		return line, err
+	}
+	cells := *q.lines
+	cells.from, cells.separator, cells.line = bufio.NewReader(strings.NewReader(line.Cells[0])), q.separator, line.Line
+	return cells.next()
 }
 
 // quotedLine matches a cell that holds a whole header row.

@@ -49,8 +49,8 @@ func TestBrokenRowsAreRejectedAndTrailingEmptyCellsAreOrdinary(t *testing.T) {
 	}
 }
 
-func TestLinesThatAreQuotedAsAWholeAreRefused(t *testing.T) {
-	const content = `"id,""name"",""title"""` + "\n" + `"mara-lind,""Mara Lind"",""Director, Finance"""` + "\n"
+func TestLinesThatAreQuotedAsAWholeWithoutQuotedCellsAreRefused(t *testing.T) {
+	const content = `"id,name,title"` + "\n" + `"mara-lind,Mara Lind,Director"` + "\n"
 	_, err := tabular.Open(strings.NewReader(content), tabular.Options{})
 	if !fault.Is(err, fault.Invalid) || !strings.Contains(fault.SentenceOf(err), "in quotation marks as a whole") {
 		t.Errorf("the error is %v", err)

@@ -2756,40 +2756,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/imports/{id}/layout": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** Show how corrections would change a table's layout */
-        post: operations["preview-import-layout"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/imports/{id}/outcome": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** Show what the import would do with corrections */
-        post: operations["preview-import-outcome"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/imports/{id}/rejected-rows": {
         parameters: {
             query?: never;
@@ -11497,28 +11463,6 @@ export interface components {
             name: string;
             samples: string[];
         };
-        ImportCorrections: {
-            /** @description answers to the questions, keyed by their about value, or by about:column */
-            answers?: {
-                [key: string]: string;
-            };
-            /** @description the target field by heading; empty skips the column */
-            columns?: {
-                [key: string]: string;
-            };
-            /** @description true declines the mappings that the site and the device have saved */
-            ignoreSaved?: boolean;
-            /** @description the column that identifies a row; empty for none */
-            key?: string;
-            /** @description the kind of the records; changing it resets the column mapping */
-            kind?: string;
-            /** @description the target choice by field and value; empty skips the value */
-            words?: {
-                [key: string]: {
-                    [key: string]: string;
-                };
-            };
-        };
         ImportCounts: {
             /** Format: int64 */
             attachments: number;
@@ -18298,7 +18242,6 @@ export type ImpactView = components['schemas']['ImpactView'];
 export type Import = components['schemas']['Import'];
 export type ImportAnswer = components['schemas']['ImportAnswer'];
 export type ImportColumn = components['schemas']['ImportColumn'];
-export type ImportCorrections = components['schemas']['ImportCorrections'];
 export type ImportCounts = components['schemas']['ImportCounts'];
 export type ImportDifference = components['schemas']['ImportDifference'];
 export type ImportDocuments = components['schemas']['ImportDocuments'];
@@ -24599,76 +24542,6 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Import"];
-                };
-            };
-            /** @description An error, with a code and a message for users */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Failure"];
-                };
-            };
-        };
-    };
-    "preview-import-layout": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ImportCorrections"];
-            };
-        };
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["ImportTable"];
-                };
-            };
-            /** @description An error, with a code and a message for users */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Failure"];
-                };
-            };
-        };
-    };
-    "preview-import-outcome": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["ImportCorrections"];
-            };
-        };
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["ImportPlan"];
                 };
             };
             /** @description An error, with a code and a message for users */
