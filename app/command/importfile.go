@@ -35,7 +35,7 @@ func openImport(path string) (*os.File, os.FileInfo, error) {
 	case info.Mode().IsRegular():
 		return nil, nil, fault.New(
 			fault.Invalid, op,
-			i18n.T("command.emptyFile", "The file {{.path}} is empty. Save the list again, or choose another file.", "path", path),
+			i18n.T("command.emptyFile", "The file {{.path}} is empty. Save it again, or choose another file.", "path", path),
 		)
 	}
 	return nil, nil, fault.New(

@@ -23,6 +23,12 @@ const croppedPixelsMax = 500_000_000
 // crop holds the shares of a picture, from 0 to 1, that are hidden at its left, top, right and bottom.
 type crop [4]float64
 
+// placedCrop is a crop with the words at or below which its picture stands.
+type placedCrop struct {
+	crop
+	place string
+}
+
 // cropOf reads the crop of a Word picture. A negative edge only adds a margin, and is ignored.
 func cropOf(picture *html.Node) (c crop) {
 	for at, edge := range []string{"left", "top", "right", "bottom"} {
@@ -45,17 +51,27 @@ func shareOf(text string, whole float64) (share float64, isGiven bool) {
 }
 
 // withCrop returns an address for the visible part of a picture. A document can show several parts of one file.
-func (d *draft) withCrop(address string, c crop) string {
+func (d *draft) withCrop(address string, c crop, place string) string {
 	if c == (crop{}) {
 		return address
 	}
-	part := fmt.Sprint(address, "#", c)
-	if d.embedded[address].Path == "" {
-		d.warn(cropIgnored(shortAddress(address)))
-		return address
-	}
-	d.embedded[part], d.crops[part] = d.embedded[address], c
+	part := fmt.Sprint(cleanAddress(address), "#", len(d.crops))
+	d.embedded[part], d.crops[part] = d.embedded[address], placedCrop{c, cmp.Or(place, path.Base(d.Path))}
 	return part
+}
+
+// applyCrop replaces the file at an address with its visible part. If that fails, as it does for a linked file, it warns and returns false.
+func (d *draft) applyCrop(b *bitmaps, address string) (isShown bool) {
+	c, isCropped := d.crops[address]
+	if !isCropped {
+		return true
+	}
+	if d.embedded[address], isShown = b.cropped(b.showable(d.embedded[address]), c.crop); !isShown {
+		d.warn(cropFailed(c.place))
+		return false
+	}
+	delete(d.crops, address) // A merged cell can repeat the picture, which must not be cropped twice.
+	return true
 }
 
 // decoded returns the visible part of a picture, or nil if it cannot be read or exceeds the limits.
@@ -94,19 +110,19 @@ func encoded(picture image.Image, asJPEG bool) []byte {
 	return out.Bytes()
 }
 
-// cropped returns the visible part of a PNG or JPEG file. If that fails or exceeds the limits, it returns the whole file and false.
+// cropped returns the visible part of a PNG or JPEG file. If that fails or exceeds the limits, it returns false.
 func (b *bitmaps) cropped(file File, c crop) (File, bool) {
 	kind := pictureExtension(file.Content)
 	if !among(kind, ".png .jpg") {
-		return file, false
+		return File{}, false
 	}
 	part := b.decoded(file, c)
 	if part == nil {
-		return file, false
+		return File{}, false
 	}
 	area, content := part.Bounds(), encoded(part, kind == ".jpg")
 	if content == nil {
-		return file, false
+		return File{}, false
 	}
 	name := fmt.Sprintf("%s-%d-%d-%dx%d%s", stem(file.Path), area.Min.X, area.Min.Y, area.Dx(), area.Dy(), path.Ext(file.Path))
 	return File{name, content}, true

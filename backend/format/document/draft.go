@@ -21,32 +21,32 @@ type draft struct {
 	Page
 	inventory
 	body           *html.Node
-	windowTitle    string          // of an HTML page, where it often includes the name of the site
-	isStorage      bool            // it is a Confluence page outside an export, which refers to others only by name
-	origin         *url.URL        // of an HTML page that was saved from a site
-	server         string          // the scheme and host of the Confluence that exported it
-	isOriginStale  bool            // see readOrigin
-	logo           string          // the words of the site's logo
-	banner         string          // the spelling of the text in the site's header, menus and footer
-	permalink      string          // its address on the published site, if it declares one
-	isSitePage     bool            // it has front matter, so a site generator would replace its variables
-	aliases        []string        // other names by which wiki links find the page
-	parentAddress  string          // a link to the parent
-	redirect       string          // the result of redirectOf
-	menuParent     *draft          // the page above it in the menu of its wiki
-	breadcrumbs    []string        // links to the pages above it, the nearest last
-	fromConfluence bool            // its folder says nothing about its parent
-	isSpaceIndex   bool            // it is the list of pages that Confluence adds to an export
-	embedded       map[string]File // the files within the document, by the address that it uses for them
-	attachments    []*html.Node    // links to files that belong to the page, whether or not its text mentions them
-	obsolete       []string        // the addresses of earlier versions and automatic backups of attachments
-	crops          map[string]crop // by the address in embedded
-	isBelowRoot    bool            // the result of linksToRoot
-	firstRemote    string          // the address of the first picture on a web server, which stands for all in one warning
-	properties     []string        // of the front matter, for the end of the text
-	remotePictures int             // how many pictures on web servers have become links
-	counts         map[string]int  // of the warnings, by message
-	attached       map[string]bool // the paths in Files
+	windowTitle    string                // of an HTML page, where it often includes the name of the site
+	isStorage      bool                  // it is a Confluence page outside an export, which refers to others only by name
+	origin         *url.URL              // of an HTML page that was saved from a site
+	server         string                // the scheme and host of the Confluence that exported it
+	isOriginStale  bool                  // see readOrigin
+	logo           string                // the words of the site's logo
+	banner         string                // the spelling of the text in the site's header, menus and footer
+	permalink      string                // its address on the published site, if it declares one
+	isSitePage     bool                  // it has front matter, so a site generator would replace its variables
+	aliases        []string              // other names by which wiki links find the page
+	parentAddress  string                // a link to the parent
+	redirect       string                // the result of redirectOf
+	menuParent     *draft                // the page above it in the menu of its wiki
+	breadcrumbs    []string              // links to the pages above it, the nearest last
+	fromConfluence bool                  // its folder says nothing about its parent
+	isSpaceIndex   bool                  // it is the list of pages that Confluence adds to an export
+	embedded       map[string]File       // the files within the document, by the address that it uses for them
+	attachments    []*html.Node          // links to files that belong to the page, whether or not its text mentions them
+	obsolete       []string              // the addresses of earlier versions and automatic backups of attachments
+	crops          map[string]placedCrop // by the address in embedded
+	isBelowRoot    bool                  // the result of linksToRoot
+	firstRemote    string                // the address of the first picture on a web server, which stands for all in one warning
+	properties     []string              // of the front matter, for the end of the text
+	remotePictures int                   // how many pictures on web servers have become links
+	counts         map[string]int        // of the warnings, by message
+	attached       map[string]bool       // the paths in Files
 	warned         map[string]bool
 	ordinals       map[[32]byte]int       // see ordinalOf
 	anchors        map[string]anchorPlace // the result of anchorsOf
@@ -76,7 +76,7 @@ func (d *draft) warn(warning i18n.Text) {
 func newDraft(name string) *draft {
 	return &draft{
 		Page: Page{Path: name}, embedded: map[string]File{}, attached: map[string]bool{}, warned: map[string]bool{},
-		crops: map[string]crop{}, counts: map[string]int{}, ordinals: map[[32]byte]int{},
+		crops: map[string]placedCrop{}, counts: map[string]int{}, ordinals: map[[32]byte]int{},
 	}
 }
 

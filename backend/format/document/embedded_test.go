@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"image"
+	"image/gif"
 	"image/jpeg"
 	pngformat "image/png"
 	"testing"
@@ -39,7 +40,6 @@ func TestWhatWordCropsIsNotImported(t *testing.T) {
 		`<blip embed="p"/><srcRect l="50000" t="-9" b="25%"/>`, `<imagedata id="p" cropleft=".5" cropbottom="16384f"/>`,
 	} {
 		body := "<p><r><drawing>" + markup + "</drawing></r></p>"
-		expect(t, read(t, "a.docx", docx(body)), "![](/f/a.docx/word/media/1.png)", cropIgnored("1.png"))
 		for _, content := range []string{asPNG.String(), asJPEG.String()} {
 			page := read(t, "a.docx", zipped("word/document.xml", "<document><body>"+body+"</body></document>", "word/1", content,
 				"word/_rels/document.xml.rels", `<Relationships><Relationship Id="p" Target="1"/></Relationships>`)).Pages[0]
@@ -50,6 +50,28 @@ func TestWhatWordCropsIsNotImported(t *testing.T) {
 			if red, _, _, _ := part.At(0, 0).RGBA(); part.Bounds().Size() != image.Pt(4, 6) || red < 0x8000 {
 				t.Errorf("%s shows the wrong part: %v", markup, part.Bounds())
 			}
+		}
+	}
+}
+
+func TestAPictureThatCannotBeCroppedIsLeftOut(t *testing.T) {
+	var asGIF bytes.Buffer
+	_ = gif.Encode(&asGIF, image.NewGray(image.Rect(0, 0, 8, 8)), nil)
+	for _, c := range []struct{ target, content, link string }{
+		{`"1"`, asGIF.String(), ""},
+		{`"1"`, asGIF.String(), `<docPr><hlinkClick id="l"/></docPr>`},
+		{`"1"`, fmt.Sprintf("%40s EMF drawing", ""), ""},
+		{`"1"`, png, ""},
+		{`"https://example.org/1.png" TargetMode="External"`, "", ""},
+		{`"file:///C:/shots/1.png" TargetMode="External"`, "", ""},
+	} {
+		body := paragraph("", "Sign in") + "<p><r><drawing>" + c.link + `<blip embed="p"/><srcRect l="50000"/></drawing></r></p>`
+		got := read(t, "a.docx", zipped("word/document.xml", "<document><body>"+body+"</body></document>", "word/1", c.content,
+			"word/_rels/document.xml.rels", `<Relationships><Relationship Id="p" Target=`+c.target+`/>
+			<Relationship Id="l" Target="https://example.org/" TargetMode="External"/></Relationships>`))
+		expect(t, got, "Sign in", cropFailed("Sign in"))
+		if len(got.Pages[0].Files) != 0 {
+			t.Errorf("%s is attached", got.Pages[0].Files[0].Path)
 		}
 	}
 }

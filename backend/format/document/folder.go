@@ -186,7 +186,8 @@ func (f *folder) locate(from *draft, address string) target {
 	address = strings.ReplaceAll(address, `\`, "/")
 	name := address[:strings.IndexAny(address+"#", "?#")]
 	bases := []string{path.Dir(from.Path), stem(from.Path)}
-	if strings.HasPrefix(name, "../") && (extension(name) == ".md" || among(extension(from.Path), ".html .htm")) {
+	isOwnFolder := name == "." || name == "./" // From the second base, it would lead to the page itself.
+	if isOwnFolder || strings.HasPrefix(name, "../") && (extension(name) == ".md" || among(extension(from.Path), ".html .htm")) {
 		bases = bases[:1]
 	}
 	namesFolder := extension(from.Path) == ".md" && strings.Contains(name, "/") && name[0] != '.'

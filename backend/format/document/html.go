@@ -80,8 +80,9 @@ func (d *draft) readWebPage(root *html.Node) {
 	d.Title = cmp.Or(d.Title, d.titleOnSite(root))
 	d.readBreadcrumbs()
 	d.readLogo()
-	if d.windowTitle != "" && !d.isSpaceIndex && !d.isFromNotion() && !isSavedByWord(root) { // The others are all article.
+	if !d.isSpaceIndex && !d.isFromNotion() && !isSavedByWord(root) { // The others are all article.
 		d.narrowToArticle(root)
+		d.removeButtons()
 		d.Title = cmp.Or(d.Title, d.titleAboveArticle(root))
 	}
 	d.removeNavigation()

@@ -199,3 +199,17 @@ func TestChaptersInALayoutTableKeepTheirHeadings(t *testing.T) {
 	}
 	expect(t, read(t, "a.html", table), strings.TrimSpace(want))
 }
+
+func TestALinkToItsOwnFolderLeadsOnlyToAnIndexPage(t *testing.T) {
+	for _, address := range []string{"./", ".", "./?a=b"} {
+		page := `<h1>T</h1><a href="` + address + `">Home</a>`
+		expect(t, read(t, "a.html", page), "Home", missingTarget(address))
+		c := read(t, "w/a.html", page, "w/index.html", "Start")
+		expect(t, &Collection{Pages: c.Pages[1:]}, "[Home](/p/w/index.html)")
+	}
+}
+
+func TestAGroupOfOptionsKeepsItsLabel(t *testing.T) {
+	expect(t, read(t, "a.html", `<select><optgroup label="Staff laptops"><option>Model A<option>Model B</optgroup>
+		<optgroup><option>Other</optgroup></select>`), "**Staff laptops**\nModel A\nModel B\nOther")
+}

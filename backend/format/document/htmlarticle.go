@@ -17,17 +17,18 @@ const (
 	menuLinksMin = 3
 )
 
-// narrowToArticle leaves out the site around a saved page. A page without a menu around its article stays whole.
+// narrowToArticle leaves out the site around a saved page. Unless the page marks up its article, only a window's title and a menu show
+// that there is a site. A main element that lacks the page's heading is only a part of the article.
 func (d *draft) narrowToArticle(root *html.Node) {
-	links := countLinks(d.body)
-	if links < menuLinksMin {
+	area, links := find(d.body, "main @main"), countLinks(d.body)
+	isMarked := area != nil && !showsNothing(area) && (find(area, "h1") != nil || find(d.body, "h1") == nil)
+	if !isMarked && (d.windowTitle == "" || links < menuLinksMin) {
 		return
 	}
-	area := find(d.body, "main @main")
 	if area == nil {
 		area = cmp.Or(readableArea(root), d.body)
 	}
-	if area = widened(area, d.body); links-countLinks(area) < menuLinksMin {
+	if area = widened(area, d.body); !isMarked && links-countLinks(area) < menuLinksMin {
 		return
 	}
 	for node := area; node != d.body; node = node.Parent {
@@ -92,6 +93,11 @@ func weight(node *html.Node, depth int) (work int) {
 // section. That element has most of the page's prose and all its code, and no text continues beside it.
 func widened(area, body *html.Node) *html.Node {
 	all, code := prose(body), len(findAll(body, "pre"))
+	for _, frame := range findAll(body, "header footer aside") {
+		if matches(area, "main @main") && !contains(area, frame) && !contains(frame, area) {
+			all -= prose(frame) // The page itself says that this is not the article.
+		}
+	}
 	for area != body && (3*prose(area) < 2*all || len(findAll(area, "pre")) < code || isContinued(area)) {
 		area = area.Parent
 	}
@@ -135,6 +141,21 @@ func (d *draft) removeNavigation() {
 		if contains(d.body, node) && !holdsTitle && !isIndex && 2*prose(node) <= size && !is(node, "section "+headings) {
 			d.omitAsSite(node)
 			remove(node)
+		}
+	}
+}
+
+// removeButtons leaves out and quotes the buttons beside code and at the end of the article. Others can be examples, or name a tab.
+func (d *draft) removeButtons() {
+	for _, button := range findAll(d.body, "button") {
+		next := button.NextSibling
+		for next != nil && next.Type != html.ElementNode {
+			next = next.NextSibling
+		}
+		isControl := is(previousElement(button), "pre") || is(next, "pre") || next == nil && is(button.Parent, "article main")
+		if label := startOf(button); isControl && isAlone(button) && label != "" && find(button, "img pre") == nil {
+			d.site = append(d.site, sitePart{label, len(label)})
+			d.omit(button)
 		}
 	}
 }

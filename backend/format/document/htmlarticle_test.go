@@ -47,10 +47,22 @@ func TestOnlyASavedPageIsNarrowedToItsArticle(t *testing.T) {
 	} {
 		expect(t, read(t, "a.html", source), longMarkdown+linksAsText)
 	}
-	expect(t, read(t, "a.html", "<title>VPN</title><header>For staff</header><main>"+longText+"</main><footer>Ask Bo</footer>"),
-		"For staff\n"+longMarkdown+"Ask Bo")
 	expect(t, read(t, "a.html", "<title>VPN</title><h2>Links</h2><div>"+threeLinks+"</div><div>Ask Bo</div>"),
 		"## Links\n"+linksAsText+"\nAsk Bo")
+}
+
+func TestAPageIsNarrowedToItsMainElementWithoutAMenu(t *testing.T) {
+	for _, head := range []string{"", "<title>VPN</title>"} {
+		for article, want := range map[string]string{
+			"<p>Wait</p><button>Copy</button>": "Wait", "<div><button>Copy</button>\n<pre>ls</pre></div>": "```\nls\n```",
+		} {
+			c := read(t, "a.html", head+"<header>Staff portal</header><main><h1>VPN</h1><article>"+article+"</article></main>"+
+				"<footer>Copyright Acme</footer>")
+			expect(t, c, want, siteRemoved("Copyright Acme | Staff portal | Copy"))
+		}
+	}
+	expect(t, read(t, "a.html", "<main><button>Why?</button><p>Because</p></main>"), "Why?\nBecause")
+	expect(t, read(t, "a.html", "<main><h1>VPN</h1>Wait</main>"+longText), "Wait\n"+strings.TrimSpace(longMarkdown))
 }
 
 func TestAPageThatIsTooCostlyForReadabilityStaysWhole(t *testing.T) {

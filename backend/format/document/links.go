@@ -53,10 +53,15 @@ func (f *folder) resolve(d *draft) {
 		}
 	}
 	for _, node := range findAll(d.body, "a img") {
-		if is(node, "a") {
+		switch {
+		case is(node, "a"):
 			f.resolveLink(d, node)
-		} else {
+		case d.applyCrop(f.bitmaps, attribute(node, "src")):
 			f.resolvePicture(d, node)
+		case is(node.Parent, "a") && node.PrevSibling == nil && node.NextSibling == nil:
+			remove(node.Parent)
+		default:
+			remove(node)
 		}
 	}
 }
@@ -102,11 +107,6 @@ func (f *folder) follow(d *draft, node *html.Node, address string) (found target
 		width, height := number(attribute(node, "width"), 0), number(attribute(node, "height"), 0)
 		if is(node, "img") {
 			found.File = showableSVG(f.bitmaps.showable(found.File), width, height)
-		}
-		if c, isCropped := d.crops[address]; isCropped {
-			if found.File, isCropped = f.bitmaps.cropped(found.File, c); !isCropped {
-				d.warn(cropIgnored(path.Base(found.Path)))
-			}
 		}
 		found.File = f.bitmaps.asIcon(found.File, width, height)
 		d.attach(found.File)

@@ -106,9 +106,10 @@ func pictureCovered(words string) i18n.Text {
 
 var highlightsRemoved = i18n.T("document.highlightsRemoved", "Highlighted text was kept without its colour.")
 
-func cropIgnored(name string) i18n.Text {
-	return i18n.T("document.cropIgnored",
-		"The picture “{{.name}}” could not be cropped as in Word. Check that it reveals nothing confidential.", "name", name)
+func cropFailed(words string) i18n.Text {
+	return i18n.T("document.cropFailed",
+		"A picture at or below “{{.text}}” was left out, because it could not be cropped as in Word. "+
+			"Save its visible part, for example as a screenshot, and insert that.", "text", words)
 }
 
 func includedPage(name string) i18n.Text {

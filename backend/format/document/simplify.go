@@ -167,6 +167,11 @@ func (d *draft) copyElement(into, node *html.Node, f format) {
 		gap.addText(into, " ")
 		d.copyChildren(into, node, f)
 		gap.addText(into, " ")
+	case is(node, "optgroup"):
+		label := f
+		label.bold = true
+		label.addText(add(into, "p"), attribute(node, "label"))
+		d.copyChildren(into, node, f)
 	case is(node, "q"):
 		f.addText(into, "“")
 		d.copyChildren(into, node, f)

@@ -247,6 +247,7 @@ func (w *word) insertChunk(into, node *html.Node) {
 		return
 	}
 	w.pieces, w.omitted = append(w.pieces, chunk.pieces...), append(w.omitted, chunk.omitted...)
+	w.site = append(w.site, chunk.site...)
 	maps.Copy(w.embedded, chunk.embedded)
 	for _, warning := range chunk.Warnings {
 		w.warn(warning)

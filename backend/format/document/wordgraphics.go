@@ -51,7 +51,7 @@ func (w *word) drawing(into, parent *html.Node, description string) {
 			case w.covered[node]:
 				w.reportCovered(w.place)
 			default:
-				add(into, "img", "src", w.withCrop(w.address(id), cropOf(node)), "alt", description, "width", widthInWord(node))
+				add(into, "img", "src", w.withCrop(w.address(id), cropOf(node), w.place), "alt", description, "width", widthInWord(node))
 			}
 		case "chart":
 			name := w.relations[attribute(node, "id")].target
