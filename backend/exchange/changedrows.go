@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/exchange/match"
 	"holdfast/backend/exchange/vocabulary"
 	"holdfast/backend/format/tabular"
@@ -65,17 +66,18 @@ type comparison struct {
 	hasKnownRows, hasOtherList bool
 }
 
-// comparesRows reports whether only a key column or a row's cells identify the table's records.
+// comparesRows reports whether a key column or a row's cells identify the table's records, and no tag or serial number does.
 func (t *Table) comparesRows() bool {
-	return !isKnownByName(t.kind) && len(t.identifying) == 0 && t.snipe == nil && t.directory != nil
+	hasKeys := !isKnownByName(t.kind) || t.keyColumn >= 0 && t.kind.Has(trait.Imported)
+	return hasKeys && len(t.identifying) == 0 && t.snipe == nil && t.directory != nil
 }
 
 // countNumber counts a row under its number, which may be empty, unless no earlier import can have had that.
 func (t *Table) countNumber(cells []string) {
-	if !t.comparesRows() {
+	number := t.sourceNumber(cells)
+	if !t.comparesRows() || number == "" && isKnownByName(t.kind) {
 		return
 	}
-	number := t.sourceNumber(cells)
 	if t.rowsByNumber[number] > 0 || number == "" || len(t.importedUnder(number)) > 0 ||
 		isSharedByParts(t.kind.Name) && len(t.directory.imported.unnumbered[t.kind.Name]) > 0 {
 		t.rowsByNumber[strings.Clone(number)]++

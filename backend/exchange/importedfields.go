@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/contract/licence"
 )
 
@@ -35,7 +36,9 @@ func (t *Table) correctableFields(existing *record.State, title string, cells []
 		case name == record.FieldRestrictedTo, name == identity.FieldActive, name == t.kind.CurrencyField():
 		case name == t.kind.Title:
 			written := givenNameFirst(title)
-			if t.kind.Name == identity.Person && len(t.options.Directory.Match(identity.Person, written)) == 0 &&
+			number := t.sourceNumber(cells)
+			hasKey := number != "" && number == existing.Text(trait.FieldSourceNumber) && len(t.directory.Match(t.kind.Name, title)) == 0
+			if hasKey || t.kind.Name == identity.Person && len(t.options.Directory.Match(identity.Person, written)) == 0 &&
 				!IsSameName(written, stripAccents(existing.Text(name))) {
 				fields = append(fields, name)
 			}

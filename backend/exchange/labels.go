@@ -1,9 +1,11 @@
 package exchange
 
 import (
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
+	"weak"
 
 	"holdfast/backend/core/formerlabel"
 	"holdfast/backend/core/i18n"
@@ -29,56 +31,55 @@ func MatchChoice(choices []config.Choice, field, word string) string {
 	return ""
 }
 
-// joinedLabels caches joinedLabel, because each heading is compared with every label of every kind.
-var joinedLabels sync.Map
-
-// joinedLabel returns a field's name or label in the form in which it is compared with headings.
-func joinedLabel(label string) string {
-	if joined, known := joinedLabels.Load(label); known {
-		return joined.(string)
-	}
-	joined := vocabulary.Joined(label)
-	joinedLabels.Store(label, joined)
-	return joined
+// labelIndex finds a kind's fields by the joined forms of their labels. Suggesting a kind compares each heading with those of all kinds.
+type labelIndex struct {
+	own     map[string]string // the importable fields by their names, configuration keys and labels
+	other   map[string]string // the same by their labels in other languages and earlier releases
+	isField map[string]bool   // also of the fields that cannot be imported
 }
 
-// fieldByOtherLabel returns the importable field whose label in an earlier release or another language matches a column heading, or "".
-func fieldByOtherLabel(kind *record.Kind, heading string) string {
-	plain := vocabulary.Joined(heading)
-	for _, field := range kind.Fields {
-		if hasOtherLabel(kind, field, plain) && canImportField(kind, field.Name) {
-			return field.Name
+// labelIndexes holds the index of each list of fields for as long as a catalogue has that list.
+var labelIndexes sync.Map
+
+func labelsOf(kind *record.Kind) *labelIndex {
+	if len(kind.Fields) == 0 {
+		return &labelIndex{}
+	}
+	key := [3]any{kind.Name, weak.Make(&kind.Fields[0]), len(kind.Fields)}
+	if index, isKnown := labelIndexes.Load(key); isKnown {
+		return index.(*labelIndex)
+	}
+	index := &labelIndex{map[string]string{}, map[string]string{}, map[string]bool{}}
+	for _, field := range slices.Backward(kind.Fields) { // The first field with a label keeps it.
+		isImportable := canImportField(kind, field.Name)
+		note := func(fields map[string]string, labels ...string) {
+			for _, label := range labels {
+				if joined := vocabulary.Joined(label); joined != "" {
+					if index.isField[joined] = true; isImportable {
+						fields[joined] = field.Name
+					}
+				}
+			}
 		}
+		note(index.own, field.Name, strings.TrimPrefix(field.Name, record.CustomFieldPrefix), field.Label)
+		note(index.other, slices.Concat(formerlabel.OfField(kind.Name, field.Name), i18n.Translations(field.Label))...)
 	}
-	return ""
-}
-
-// hasOtherLabel reports whether plain, a joined column heading, is the field's label in an earlier release or another language.
-func hasOtherLabel(kind *record.Kind, field record.Definition, plain string) bool {
-	isHeading := func(label string) bool { return label != field.Label && joinedLabel(label) == plain }
-	return slices.ContainsFunc(formerlabel.OfField(kind.Name, field.Name), isHeading) ||
-		slices.ContainsFunc(i18n.Translations(field.Label), isHeading)
+	labelIndexes.Store(key, index)
+	runtime.AddCleanup(&kind.Fields[0], labelIndexes.Delete, any(key))
+	return index
 }
 
 // fieldByNameOrLabel returns the importable field whose name, label or configuration key equals the heading, or "".
-func fieldByNameOrLabel(kind *record.Kind, column string) string {
-	plain := vocabulary.Joined(column)
-	for _, field := range kind.Fields {
-		key := strings.TrimPrefix(field.Name, record.CustomFieldPrefix)
-		if plain != "" && (plain == joinedLabel(key) || plain == joinedLabel(field.Name) ||
-			plain == joinedLabel(field.Label)) &&
-			canImportField(kind, field.Name) {
-			return field.Name
-		}
-	}
-	return ""
+func fieldByNameOrLabel(kind *record.Kind, heading string) string {
+	return labelsOf(kind).own[vocabulary.Joined(heading)]
+}
+
+// fieldByOtherLabel returns the importable field whose label in an earlier release or another language equals the heading, or "".
+func fieldByOtherLabel(kind *record.Kind, heading string) string {
+	return labelsOf(kind).other[vocabulary.Joined(heading)]
 }
 
 // isFieldOf reports whether a heading names any field of the kind, including fields that cannot be imported.
 func isFieldOf(kind *record.Kind, heading string) bool {
-	plain := vocabulary.Joined(heading)
-	return slices.ContainsFunc(kind.Fields, func(field record.Definition) bool {
-		return plain == joinedLabel(field.Name) || plain == joinedLabel(field.Label) ||
-			hasOtherLabel(kind, field, plain)
-	})
+	return labelsOf(kind).isField[vocabulary.Joined(heading)]
 }

@@ -163,7 +163,7 @@ func (s *suggestion) readHeading(column int, mayGuess bool) {
 				}
 				isUnderstood := !slices.ContainsFunc(before, says) && !slices.ContainsFunc(after, says)
 				isGuessed := mayGuess && !slices.ContainsFunc(words[start+length:subject], says) &&
-					(start == 0 || !vocabulary.IsVague(phrase))
+					(start == 0 || !vocabulary.IsVague(phrase)) && (name != s.kind.Title || t.sample.columns[column].IsUnique())
 				if (isUnderstood || isGuessed) && s.isFree(column, name) && t.suits(s.kind, name, column) {
 					if s.set(heading, name); !isUnderstood || vocabulary.IsAmbiguous(s.Kind, phrase) {
 						s.doubt(heading, DoubtGuessed)
@@ -352,6 +352,9 @@ func (t *Table) settleColumns() {
 			t.Doubts[heading] = DoubtValues
 			delete(t.Mapping.Fields, heading)
 		}
+	}
+	if t.findTargets(); isSuggested && t.options.TitleColumn == "" {
+		t.lacksNames = !t.canIdentifyRecords()
 	}
 	if t.options.TitleColumn != "" {
 		t.options.Chosen = withEntry(t.options.Chosen, t.options.TitleColumn, t.kind.Title)

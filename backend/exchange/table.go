@@ -130,6 +130,7 @@ type Table struct {
 	loginsAreAddresses bool // see lacksAddresses
 	mixesNumbers       bool // see isNumberedByKind
 
+	lacksNames   bool   // the suggested columns alone did not name the records
 	checksPeople []bool // by column; see isStrayUnit
 	namesByLabel bool   // see listsNewAssets
 	listsDetails bool   // the additional details are composed of columns, and are not a text of their own

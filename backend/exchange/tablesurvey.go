@@ -320,7 +320,7 @@ func (s *surveyor) collectPeople(cells []string) {
 				t.people.addSpelling(person.name)
 				t.people.add(person)
 			}
-			if t.Tool == vocabulary.Jira && field.Rule == record.RuleRegister && i+1 < len(cells) && cells[i] != "" {
+			if field.Rule == record.RuleRegister && i+1 < len(cells) && cells[i] != "" {
 				if _, seen := t.people.accounts[cells[i+1]]; !seen && jiraAccountID.MatchString(cells[i+1]) {
 					t.people.accounts[cells[i+1]] = strings.TrimSpace(cells[i]) // This holds whatever the language of the headings.
 				}

@@ -240,9 +240,12 @@ const QuestionTitle = "title"
 // TitleFromValues names each record after its first values.
 const TitleFromValues = "#values"
 
-// askAboutTitle asks for a column if nothing names or identifies the records. It suggests the first unused one that has words.
+// askAboutTitle asks for a column if nothing names or identifies the records. It suggests the first unused one that has words. That
+// suggestion stays when the user maps a description, from which titles could be taken.
 func (t *Table) askAboutTitle() {
-	if t.findTargets(); t.canIdentifyRecords() || t.Mapping.NamesByValues || t.snipe.listsCheckouts() {
+	t.findTargets()
+	isNeeded := !t.canIdentifyRecords()
+	if !isNeeded && (!t.lacksNames || slices.Contains(t.targets, t.kind.Title)) || t.Mapping.NamesByValues || t.snipe.listsCheckouts() {
 		return
 	}
 	question := Question{About: QuestionTitle, Suggested: TitleFromValues}
@@ -256,6 +259,9 @@ func (t *Table) askAboutTitle() {
 			(t.targets[i] == "" || t.targets[i] == trait.FieldOtherDetails) && !isSensitive(vocabulary.Normalise(heading)) {
 			question.Suggested, t.Mapping.Fields[heading] = heading, t.kind.Title
 		}
+	}
+	if !isNeeded && question.Suggested == TitleFromValues {
+		return
 	}
 	t.Mapping.NamesByValues = question.Suggested == TitleFromValues
 	question.Choices = append(question.Choices, QuestionChoice{Key: TitleFromValues})

@@ -127,3 +127,15 @@ func TestARetitledRowWithoutAKeyIsAnnouncedAsNew(t *testing.T) {
 		}
 	}
 }
+
+func TestAKeyColumnRenamesALicence(t *testing.T) {
+	const headings = "License ID,Software,Seats\n1,Office,10\n"
+	p := apptest.New(t)
+	p.ImportDetected(t, headings+"2,Adobe,5\n")
+	p.Settle(t)
+	if plan := p.ImportDetected(t, headings+"2,Adobe CC,6\n").Plan; len(plan.Create) > 0 || plan.Change != 1 {
+		t.Fatalf("the corrected list gives %+v", plan)
+	}
+	p.Settle(t)
+	expectRows(t, p, "licence", "title,seats", "Adobe CC|6", "Office|10")
+}

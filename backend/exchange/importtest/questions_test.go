@@ -68,7 +68,7 @@ func TestTablesThatWereImportedWronglyAreRightOrAskedAbout(t *testing.T) {
 		mapping.SetWord("active", "Preboarding", key)
 		s.want(t, file("preboarding"), mapping, want+"|Lind active: true|Varga active: false|!asks|!line ")
 	}
-	s.want(t, file("quoted-rows"), exchange.TableMapping{}, `Lind job_title: "Director, Finance"|Reyl phone: "+33 1 99 00 12 35"|!asks`)
+	s.want(t, file("quoted-rows"), exchange.TableMapping{}, `person Mara Lind|job_title: "Director, Finance"|phone: "+33 1 99 00 12 35"|!asks`)
 	grouped, _ := s.read(t, file("grouped-numbers-1"), exchange.TableMapping{})
 	s.startWith(t, grouped)
 	s.want(t, file("grouped-numbers-2"), exchange.TableMapping{}, "line 2: |line 3: |!incident ")
@@ -225,4 +225,31 @@ func TestPeopleWhoMayBeDuplicatesAreAnnounced(t *testing.T) {
 			t.Errorf("%q gives %v and %v", table, read.Assumptions, err)
 		}
 	}
+}
+
+func TestASuggestedTitleStaysWhenTheDescriptionIsMapped(t *testing.T) {
+	s := newParisFixture(t)
+	s.around.Chosen = map[string]string{"Descripción": "description"}
+	const table = "Resumen,Descripción\nVPN caída,No puedo conectar\nSin tinta,La impresora no imprime\n"
+	s.want(t, table, exchange.TableMapping{Kind: "incident"}, "asks title|incident VPN caída|incident Sin tinta")
+}
+
+func TestAColumnOfRatingsIsNotGuessedToBeTheTitle(t *testing.T) {
+	const table = "Residual Risk,Description\nMedium,Fire in the server room\nMedium,Flood in the cellar\nLow,Theft of a laptop\n"
+	newParisFixture(t).want(t, table, exchange.TableMapping{Kind: "risk"}, "risk Fire in the server room|!risk Medium")
+}
+
+func TestAJiraAccountGetsItsNameUnderHeadingsInAnyLanguage(t *testing.T) {
+	const table = "Resumen,Informador,ID del informador,Comentario\nVPN,Bo Holt,712020:b488-0098,2026-03-04 10:00;712020:b488-0098;Sigue\n"
+	fields := map[string]string{"Resumen": "title", "Informador": "caller", "Comentario": "notes"}
+	newParisFixture(t).want(t, table, exchange.TableMapping{Kind: "incident", Fields: fields}, "person Bo Holt|!person 712020")
+}
+
+func TestARenamedLicenceIsAskedAboutInsteadOfDuplicated(t *testing.T) {
+	const headings = "license_id,software_name,seats\n1,Office,10\n"
+	s := newParisFixture(t)
+	first, _ := s.read(t, headings+"2,Adobe,5\n", exchange.TableMapping{})
+	s.startWith(t, first)
+	s.want(t, headings+"2,Adobe,5\n", exchange.TableMapping{}, "!asks")
+	s.want(t, headings+"2,Adobe CC,5\n", exchange.TableMapping{}, "asks changed")
 }
