@@ -23,30 +23,34 @@ func TestAnAmbiguousSymbolIsAskedAboutOnce(t *testing.T) {
 	var asked []string
 	for _, question := range w.PlanImport(t, table).Table.Questions {
 		if question.About == "yen" || question.About == "dollar" {
-			asked = append(asked, question.About+"="+question.Answer)
+			asked = append(asked, fmt.Sprintf("%s=%s(%s)", question.About, question.Answer, question.Suggested))
 		}
 	}
-	if fmt.Sprint(asked) != "[yen=JPY dollar=USD]" {
+	if fmt.Sprint(asked) != "[yen=(JPY) dollar=USD()]" {
 		t.Errorf("the questions are %v", asked)
 	}
 	w.ImportTable(t, "asset", table, imports.ImportCorrections{Answers: map[string]string{"yen": "CNY"}})
 	w.assertPrices(t, "[[A 158000.00 CNY] [B 5.00 CNY] [C 1.50 USD] [D 2.00 CAD] [E 12.00 USD]]")
 }
 
-func TestADoubtAboutAnAmountIsAWarningThatStopsNoScript(t *testing.T) {
+func TestASymbolIsAQuestionAndOtherDoubtsAboutAnAmountAreWarnings(t *testing.T) {
 	w := newWorld(t, euro)
 	table := "Asset tag,Name,Price,Currency\nM-1,A,KWD 1.234,\nM-2,B,€5,USD\nM-3,C,$7,\nM-4,D,¥8,\nM-5,E,KWD 1.995,\n"
 	planned := w.PlanImport(t, table)
+	var asked, warnings []string
 	for _, question := range planned.Table.Questions {
 		if question.Answer == "" {
-			t.Errorf("a script would stop at %+v", question)
+			asked = append(asked, question.About)
 		}
 	}
-	var warnings []string
+	if fmt.Sprint(asked) != "[dollar yen]" {
+		t.Errorf("the open questions are %v", asked)
+	}
+	planned = w.ConfirmImport(t, planned)
 	for _, warning := range planned.Plan.Warnings {
 		warnings = append(warnings, warning.Cause+":"+warning.Currency)
 	}
-	if fmt.Sprint(warnings) != "[third_decimal: mixed_currencies:USD guessed_currency:USD guessed_currency:JPY]" {
+	if fmt.Sprint(warnings) != "[third_decimal: mixed_currencies:USD]" {
 		t.Errorf("the warnings are %v", warnings)
 	}
 	w.RunImport(t, planned.ID)

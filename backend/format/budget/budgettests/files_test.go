@@ -161,7 +161,7 @@ func TestCostlyTablesAreRefused(t *testing.T) {
 		"long JSON path": func() string { return `[{"` + repeat("k", 60_000) + `":{` + numbered(`"a%d":1,`, 4000) + `"z":1}}]` },
 		"shared sheet":   func() string { return workbook(2000, repeat("<a/>", 100_000), "") },
 		"short rows": func() string {
-			return "Name" + numbered(";c%d", 4900) + "\n" + repeat("a"+repeat(";b", 4900)+"\n", 2) + repeat("a\n", 20_000)
+			return "Name" + numbered(";c%d", 4900) + "\n" + repeat("a"+repeat(";b", 4900)+"\n", 2) + repeat("a;b\n", 20_000)
 		},
 	} {
 		capped(t, name, func(t *testing.T) {

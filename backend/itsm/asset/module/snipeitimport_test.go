@@ -79,9 +79,14 @@ func TestAnUncertainKindIsAskedFor(t *testing.T) {
 	p := apptest.New(t)
 	const file = "Name,Address,City\nDepot,1 Mill Lane,Lyon\n"
 	open := p.ImportDetected(t, file)
-	questions := open.Table.Questions
-	if len(questions) != 1 || questions[0].About != "kind" || questions[0].Answer != "" || open.Result != nil {
-		t.Fatalf("it asks %+v and did %+v", questions, open.Result)
+	var asked []string
+	for _, question := range open.Table.Questions {
+		if question.Answer == "" {
+			asked = append(asked, question.About)
+		}
+	}
+	if !slices.Equal(asked, []string{"kind"}) || open.Result != nil {
+		t.Fatalf("it asks %v and did %+v", asked, open.Result)
 	}
 	answer := imports.ImportCorrections{Answers: map[string]string{"kind": "location"}}
 	if created := p.ReplanImport(t, open.ID, answer).Plan.Create; !maps.Equal(created, map[string]int{"location": 1}) {
