@@ -108,7 +108,7 @@ func TestASurveyAndAReportByMail(t *testing.T) {
 func TestOverlappingMeasurementImportsAreCountedOnce(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	for _, rows := range []string{"Login,2025-01-01,10\nLogin,2025-01-02,20", "Login,2025-01-02,20\nLogin,2025-01-03,90"} {
-		p.Import(t, "title,measured_at,milliseconds\n"+rows)
+		p.ImportDetected(t, "title,measured_at,milliseconds\n"+rows)
 	}
 	apptest.AssertContains(t, p.ReportText(t, "performance?statistic=mean"), "|40 ms|")
 }
