@@ -111,7 +111,8 @@ func (t *Table) isEvident(ranked []*suggestion, named []string) bool {
 		isNamed := slices.Contains(named, other.Kind) && 2*other.certainColumns() > count
 		return other.namesRecords() && (isNamed || other.rivals(best))
 	}
-	return slices.Contains(named, best.Kind) || (count > 1 || best.tells()) && !slices.ContainsFunc(ranked[1:], isRival)
+	fitsWell := best.tells() || count > 2 || count == 2 && best.takesAllColumns() // A name and a town may be anything.
+	return slices.Contains(named, best.Kind) || fitsWell && !slices.ContainsFunc(ranked[1:], isRival)
 }
 
 // tells reports whether a suggestion has a field that is typical of its kind.
