@@ -248,7 +248,7 @@ func (t *Table) findAccountColumns() (pairs []accountColumn) {
 }
 
 // jiraAccountID matches the account ids that Jira writes where it has no name.
-var jiraAccountID = regexp.MustCompile(`^(\w+:[\w-]+|[0-9a-f]{24})$`)
+var jiraAccountID = regexp.MustCompile(`^(\w+(:[\w-]+)+|[0-9a-f]{24})$`)
 
 // reportMissingName notes on a queued new person that the table has only an account id instead of a name.
 func (t *Table) reportMissingName(id record.ID, name string) {

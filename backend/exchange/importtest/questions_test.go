@@ -240,9 +240,11 @@ func TestAColumnOfRatingsIsNotGuessedToBeTheTitle(t *testing.T) {
 }
 
 func TestAJiraAccountGetsItsNameUnderHeadingsInAnyLanguage(t *testing.T) {
-	const table = "Resumen,Informador,ID del informador,Comentario\nVPN,Bo Holt,712020:b488-0098,2026-03-04 10:00;712020:b488-0098;Sigue\n"
+	const table = "Resumen,Informador,ID del informador,Comentario\nVPN,Bo Holt,712020:b488-0098,2026-03-04 10:00;712020:b488-0098;Sigue\n" +
+		"Mail,Eva Roth,qm:a388-4009:834a-c5c5,2026-03-05 10:00;qm:a388-4009:834a-c5c5;Gracias\n"
 	fields := map[string]string{"Resumen": "title", "Informador": "caller", "Comentario": "notes"}
-	newParisFixture(t).want(t, table, exchange.TableMapping{Kind: "incident", Fields: fields}, "person Bo Holt|!person 712020")
+	mapping := exchange.TableMapping{Kind: "incident", Fields: fields}
+	newParisFixture(t).want(t, table, mapping, "person Bo Holt|!person 712020|!person qm")
 }
 
 func TestARenamedLicenceIsAskedAboutInsteadOfDuplicated(t *testing.T) {
