@@ -111,7 +111,8 @@ func (t *Table) isEvident(ranked []*suggestion, named []string) bool {
 		isNamed := slices.Contains(named, other.Kind) && 2*other.certainColumns() > count
 		return other.namesRecords() && (isNamed || other.rivals(best))
 	}
-	fitsWell := best.tells() || count > 2 || count == 2 && best.takesAllColumns() // A name and a town may be anything.
+	// A name with an address may be a place or a company as well as a person.
+	fitsWell := best.tells() || count > 1 && (best.Kind != identity.Person || count > 3)
 	return slices.Contains(named, best.Kind) || fitsWell && !slices.ContainsFunc(ranked[1:], isRival)
 }
 
