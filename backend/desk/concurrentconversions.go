@@ -2,9 +2,11 @@ package desk
 
 import (
 	"slices"
+	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -29,7 +31,7 @@ func reconcileConversion(d *Desk, r record.Reader, state *record.State, mutation
 	if !conversion.IsFormer(state) {
 		return mutations, nil
 	}
-	current := conversion.Current(r, state)
+	current := lineage.Current(r, state, lineage.Conversion)
 	carried := carriedFields(d, state.Kind, current.Kind)
 	for i, m := range mutations {
 		restricts := m.Field == record.FieldRestrictedTo && len(m.Value) > 0
@@ -56,6 +58,28 @@ func wasOnlyStarted(d *Desk, state *record.State, seen string) bool {
 	rules := d.statusRules(state)
 	return seen != "" && rules.machine != nil && rules.machine.Phase(seen) == workflow.Open &&
 		rules.leadsTo(seen, state.Text(trait.FieldStatus), rules.isStart)
+}
+
+// noteShownCopy puts into Base the copied value that an edit of a converted ticket replaces. The leader may have copied a newer one.
+func noteShownCopy(state *record.State, m *record.Mutation) {
+	if m.Op == record.OpSet && len(m.Base) == 0 && isCopiedByConversion(state, m.Field) && slices.Contains(m.Seen, state.Created.Edit) {
+		m.Base = state.Shown(m.Field)
+	}
+}
+
+func isCopiedByConversion(state *record.State, field string) bool {
+	return len(state.Shown(conversion.FieldFrom)) > 0 && state.Origin(field).Edit == state.Created.Edit
+}
+
+// forgetUnseenCopy adapts an edit whose author saw their own conversion with an older value than the leader copied. It then merges with
+// that value, or conflicts with it, as if the ticket had not been converted.
+func forgetUnseenCopy(state *record.State, m *record.Mutation) {
+	shown := state.Shown(m.Field)
+	isSame := m.Base.Equal(shown) || shown.AsText() != "" && slices.Equal(strings.Fields(m.Base.AsText()), strings.Fields(shown.AsText()))
+	if m.Record == state.ID && (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Base) > 0 && !isSame &&
+		isCopiedByConversion(state, m.Field) {
+		m.Seen = slices.DeleteFunc(slices.Clone(m.Seen), func(id record.EditID) bool { return id == state.Created.Edit })
+	}
 }
 
 // adoptConversion adapts an edit that builds on its author's own conversion, where somebody else's came first. That conversion never
@@ -113,7 +137,7 @@ func withCommittedValues(d *Desk, old *record.State, mutations []record.Mutation
 // followConversion returns the current record of a converted ticket, and a copy of a parked edit that applies to it, with the equivalent
 // statuses of its workflow. It returns its arguments for any other record, and for a vote.
 func followConversion(d *Desk, old *record.State, parked *record.Edit) (*record.State, *record.Edit) {
-	current := conversion.Current(d.Views(), old)
+	current := lineage.Current(d.Views(), old, lineage.Conversion)
 	if current == old || slices.ContainsFunc(parked.Mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes }) {
 		return old, parked
 	}

@@ -488,6 +488,7 @@ func (d *Desk) PrepareMutations(
 	}
 	for i := range mutations {
 		noteShownEdit(d, state, &mutations[i])
+		noteShownCopy(state, &mutations[i])
 		if d.clientActedAt.IsZero() || len(mutations[i].Seen) == 0 { // a phone has not seen an archiving that only its node knows
 			state.FillSeen(&mutations[i])
 		}

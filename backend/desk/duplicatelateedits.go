@@ -78,10 +78,7 @@ func (d *Desk) onlyFollows(state *record.State, field string, held *record.Held,
 func (d *Desk) appliedHistory(id record.ID) ([]record.Change, error) {
 	rows, read := d.History(id)
 	if !read && d.history != nil {
-		return nil, fault.New(
-			fault.Internal, opMerge,
-			i18n.T("merge.noHistory", "The history of a record could not be read. Restart Holdfast and try again."),
-		)
+		return nil, errNoHistory
 	}
 	return slices.DeleteFunc(slices.Clone(rows), func(row record.Change) bool {
 		return row.Result == record.Parked || row.Result == record.Poison || row.Action == string(record.OpRedact)
@@ -227,3 +224,7 @@ func isCarryOverObsolete(c *ProposalContext) (bool, error) {
 	duplicate, err := c.Desk.store.Committed(id)
 	return !isMerged(duplicate), err
 }
+
+var errNoHistory = fault.New(
+	fault.Internal, opMerge, i18n.T("merge.noHistory", "The history of a record could not be read. Restart Holdfast and try again."),
+)

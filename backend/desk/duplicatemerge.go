@@ -4,11 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/google/uuid"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
@@ -42,7 +41,6 @@ func duplicatesModule() Module {
 				Propose: carryOverLateEdit,
 			},
 			{MayHaveWork: hasOutdatedName, Propose: proposeCurrentNames},
-			{MayHaveWork: isPartOfMerge, Propose: eraseLateMerges},
 		},
 		Actions: map[string]SystemAction{
 			actionCarryOver:     {IsObsolete: isCarryOverObsolete, SkipsWorkflow: true},
@@ -181,19 +179,7 @@ func isDistantAncestor(records *RecordCache, ancestor, of *record.State) bool {
 
 // Duplicates returns the records that were merged into one, directly or through others, as far as the reader has them.
 func (c *RecordCache) Duplicates(survivor *record.State) []*record.State {
-	family := []*record.State{survivor}
-	for i := 0; i < len(family); i++ {
-		for _, text := range family[i].Texts(succession.FieldDuplicates) {
-			id, _ := uuid.Parse(text) // no record has the zero id
-			// A merge that was made offline and applied after a move names the survivor's former record.
-			into := c.Get(succession.MergedInto(c.Get(id)))
-			if into != nil && sitemove.FirstID(into) == sitemove.FirstID(family[i]) &&
-				!slices.ContainsFunc(family, func(known *record.State) bool { return known.ID == id }) {
-				family = append(family, c.Get(id))
-			}
-		}
-	}
-	return family[1:]
+	return lineage.Family(c, survivor, lineage.RecordMerge)[1:]
 }
 
 // guardMerges keeps others from undoing an administrator's merge, and from writing the fields by which the system acts for somebody.

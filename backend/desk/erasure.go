@@ -1,14 +1,15 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/clusterrecovery"
-	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -28,6 +29,8 @@ type ErasureRequest struct {
 	// KeepSplitCopies spares the other tickets that have the content because of a split, and what a sync conflict's note repeats.
 	KeepSplitCopies bool
 }
+
+func (r ErasureRequest) reachesAll() bool { return !r.KeepSplitCopies && !r.KeepInUse }
 
 // Erase permanently erases everything that a field ever held, or one list entry with its file and the leader's notes that repeat it.
 // Once that is committed, every device drops the content from records, history, log and disk. Earlier bundles, backups, exports and
@@ -80,13 +83,12 @@ func (d *Desk) PlanErasure(actor Actor, id record.ID, r ErasureRequest) ([]recor
 			),
 		)
 	}
-	holders, err := holdersOfContent(d.Records(), state, r)
-	if err != nil {
-		return nil, err
-	}
+	records := d.Records()
 	var drafts []record.Draft
-	for _, holder := range holders {
-		erasing, err := erasureDrafts(d, op, actor, holder, r)
+	for _, place := range placesToErase(records, state, r) {
+		part := r
+		part.Field, part.Item = place.Field, place.Item
+		erasing, err := erasureDrafts(d, op, actor, place.Holder, part)
 		if err != nil {
 			return nil, err
 		}
@@ -99,35 +101,30 @@ func (d *Desk) PlanErasure(actor Actor, id record.ID, r ErasureRequest) ([]recor
 		}
 		drafts = append(drafts, erasing...)
 	}
-	copies, err := splitErasureDrafts(d, op, actor, state, r)
-	if drafts = append(drafts, copies...); err == nil {
-		err = checkSitesAreSynced(d, drafts) // the store would refuse these together with all other plans
-	}
-	return drafts, err
+	return drafts, cmp.Or(records.Err(), checkSitesAreSynced(d, drafts)) // the store would refuse these together with all other plans
 }
 
-// holdersOfContent returns those of a record and its merged duplicates that have the list entries to erase, or else the record alone.
-// The other records of a converted ticket are added if they have the content too, and so are the duplicates that share a field's value.
-func holdersOfContent(records *RecordCache, state *record.State, r ErasureRequest) ([]*record.State, error) {
-	holders := slices.DeleteFunc(append(records.Duplicates(state), state), func(holder *record.State) bool {
-		field := holder.Fields[r.Field]
-		return field.Rule != record.RuleList || !field.Redactable(&record.Mutation{Op: record.OpRedact, Field: r.Field, Item: r.Item})
-	})
-	if all := conversion.Records(records.from, conversion.Current(records.from, state)); len(all) > 1 {
-		holders = slices.DeleteFunc(all, func(holder *record.State) bool {
-			field := holder.Fields[r.Field]
-			return !field.Redactable(&record.Mutation{Op: record.OpRedact, Field: r.Field, Item: r.Item})
-		})
+// placesToErase returns the content of a request and those of its copies that the same people can read, so that they vanish at once. The
+// leader finds all others, except a duplicate's value that merely equals the survivor's.
+func placesToErase(records *RecordCache, state *record.State, r ErasureRequest) []lineage.Place {
+	named, steps := lineage.Place{Holder: state, Field: r.Field, Item: r.Item}, lineage.Same
+	if r.reachesAll() {
+		steps |= lineage.Split
 	}
-	if len(holders) == 0 {
-		holders = append(holders, state)
+	places := slices.DeleteFunc(lineage.Reach(records, named, steps), func(p lineage.Place) bool {
+		return !p.HasContent() || sitemove.MovedTo(p.Holder) != "" ||
+			p.Holder.Destination() != state.Destination() && !slices.Contains(records.Duplicates(state), p.Holder)
+	})
+	field := state.Fields[r.Field]
+	if len(places) == 0 || field.Redactable(&record.Mutation{Op: record.OpRedact, Item: r.Item}) {
+		places = append(places, named)
 	}
 	for _, duplicate := range records.Duplicates(state) {
 		if r.Item == (record.ID{}) && !r.KeepInUse && sharesValue(duplicate, state, r.Field) {
-			holders = append(holders, duplicate)
+			places = append(places, lineage.Place{Holder: duplicate, Field: r.Field})
 		}
 	}
-	return holders, records.Err()
+	return places
 }
 
 // sharesValue reports whether a duplicate has one of the survivor's values of a field. A unique value that it gave up is in its history.
@@ -149,8 +146,11 @@ func eraseHistoryOfEmptySet(state *record.State, m *record.Mutation) {
 func erasureDrafts(d *Desk, op string, actor Actor, state *record.State, r ErasureRequest) ([]record.Draft, error) {
 	m := record.Mutation{Op: record.OpRedact, Record: state.ID, Field: r.Field, Item: r.Item, Value: record.Text(r.Why)}
 	// The value with which a ticket was converted is in use only while its current record has it.
-	if r.KeepInUse && conversion.Current(d.Views(), state).Shown(r.Field).Equal(state.Shown(r.Field)) {
+	if r.KeepInUse && lineage.Current(d.Views(), state, lineage.Conversion).Shown(r.Field).Equal(state.Shown(r.Field)) {
 		m.Op = record.OpRedactSparing
+	}
+	if r.reachesAll() {
+		m.From = reachesAll
 	}
 	eraseHistoryOfEmptySet(state, &m)
 	if err := d.validator().checkErasable(op, state, &m); err != nil {

@@ -4,6 +4,7 @@ import (
 	"sync"
 	"time"
 
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -46,8 +47,8 @@ func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, 
 	if conversion.IsFormer(state) {
 		return metrics.Fact{ID: state.ID}, nil // the ticket counts under its new kind
 	}
-	if formers := conversion.Former(r.views, state); len(formers) > 0 {
-		state, history = conversion.Whole(r.views, state), r.withFormerHistory(formers, history)
+	if formers := lineage.Former(r.views, state); len(formers) > 0 {
+		state, history = lineage.Whole(r.views, state), r.withFormerHistory(formers, history)
 	}
 	d, f := r.desk, metrics.NewFact(state)
 	c := &FactContext{Desk: d, Reader: r, State: state, History: sync.OnceValues(history), Now: now}

@@ -26,11 +26,12 @@ func BuiltIn() Module {
 		Guards:  protectedFactGuards(),
 
 		AutomatedWriters: configuredWriters,
+		Actions:          map[string]SystemAction{record.ActionRedact: {IsObsolete: isErasureRepeated}},
 
 		Jobs: []Job{
 			{MayHaveWork: hasRescuedText, Propose: eraseLateCopies}, {MayHaveWork: hasCopyingNotes, Propose: eraseCopyingNotes},
 			{MayHaveWork: mayQuoteErased, Propose: requestErasureReviews},
-			{MayHaveWork: wasSplit, Propose: eraseLateSplit}, {MayHaveWork: mayHaveOpenSplit, Propose: reportOpenSplits},
+			{MayHaveWork: mayShareErased, Propose: repeatErasures}, {MayHaveWork: mayHaveOpenSplit, Propose: reportOpenSplits},
 		},
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
@@ -19,45 +20,70 @@ type Linked struct {
 	To record.ID
 }
 
+// linkSteps are those across which links are read. The links of merged records are passed on instead.
+const linkSteps = lineage.Same | lineage.TicketMerge
+
 // Links returns a record's links: those that it holds itself, and the inverse of those that other records hold to it, unless these are
-// archived. A link that both sides hold is returned once. Links to a converted ticket lead to its current record.
+// archived. A link that both sides hold is returned once. It has the links of its earlier records and merged tickets too, and each leads
+// to a current record.
 func (d *Desk) Links(state *record.State) ([]Linked, error) {
+	records := d.Records()
 	var links []Linked
 	seen := map[Linked]bool{}
-	add := func(l Linked) {
-		if !seen[l] {
-			seen[l] = true
-			links = append(links, l)
+	for _, held := range heldLinks(records, state) {
+		if !seen[held.shown] {
+			seen[held.shown], links = true, append(links, held.shown)
 		}
 	}
-	for _, own := range record.LinksOf(state) {
-		if linkType, _ := link.Of(own.As); !linkType.Relation { // tickets have no CMDB relations
-			if target, err := d.store.View(own.To); err == nil && target != nil {
-				own.To = conversion.Current(d.Views(), target).ID
+	return links, records.Err()
+}
+
+// heldLink is a link as one of its ends shows it, and as a record stores it.
+type heldLink struct {
+	shown  Linked
+	holder *record.State
+	stored record.Link
+}
+
+func heldLinks(records *RecordCache, state *record.State) (links []heldLink) {
+	family, current := lineage.Family(records, state, linkSteps), lineage.Current(records, state, linkSteps)
+	isMember := func(id record.ID) bool {
+		return slices.ContainsFunc(family, func(member *record.State) bool { return member.ID == id })
+	}
+	add := func(as string, other record.ID, holder *record.State, stored record.Link) {
+		if linkType, _ := link.Of(as); !linkType.Relation { // tickets have no CMDB relations
+			other = cmp.Or(lineage.Current(records, records.Get(other), linkSteps), &record.State{ID: other}).ID
+		}
+		if other != current.ID || current.ID != state.ID {
+			links = append(links, heldLink{Linked{as, other}, holder, stored})
+		}
+	}
+	// A conversion or move has copied the links, so that only the newest record holds them.
+	holdsLinks := func(holder *record.State) bool {
+		return !conversion.IsFormer(holder) && !lineage.Continues(records, holder, lineage.Move)
+	}
+	for _, member := range family {
+		if member == state || holdsLinks(member) {
+			for _, own := range record.LinksOf(member) {
+				add(own.As, own.To, member, own)
 			}
 		}
-		add(Linked(own))
 	}
-	var ids, holders []record.ID
-	for _, one := range conversion.Records(d.Views(), state) {
-		ids, holders = append(ids, one.ID), append(holders, d.backlinks(one.ID)...)
-	}
-	for _, id := range holders {
-		other, err := d.store.View(id)
-		if err != nil {
-			return nil, err
-		}
-		if other == nil || other.Archived || conversion.IsFormer(other) {
-			continue
-		}
-		for _, otherLink := range record.LinksOf(other) {
-			if slices.Contains(ids, otherLink.To) {
-				linkType, _ := link.Of(otherLink.As)
-				add(Linked{As: linkType.Inverse, To: other.ID})
+	for _, member := range family {
+		for _, id := range records.desk.backlinks(member.ID) {
+			other := records.Get(id)
+			if other == nil || other.Archived || isMember(id) || !holdsLinks(other) {
+				continue
+			}
+			for _, stored := range record.LinksOf(other) {
+				if stored.To == member.ID {
+					linkType, _ := link.Of(stored.As)
+					add(linkType.Inverse, id, other, stored)
+				}
 			}
 		}
 	}
-	return links, nil
+	return links
 }
 
 // LinkTypes returns the types of link that a record may have, in display order: the general ones and, for assets and services, the CMDB
@@ -142,33 +168,23 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 	if err != nil {
 		return nil, err
 	}
-	linkType, _ := link.Of(as)
-	type heldLink struct {
-		holder record.ID
-		link   record.Link
-	}
-	sides := []heldLink{{id, record.Link{As: as, To: to}}, {to, record.Link{As: linkType.Inverse, To: id}}}
-	for _, side := range sides[:2] {
-		for _, former := range conversion.Former(d.Views(), d.Records().Get(side.link.To)) {
-			sides = append(sides, heldLink{side.holder, record.Link{As: side.link.As, To: former.ID}})
-		}
-	}
-	for _, side := range sides {
-		holder, err := d.store.View(side.holder)
-		if err != nil {
-			return nil, err
-		}
-		if holder == nil || !holdsLink(holder, side.link) {
+	records := d.Records()
+	current := cmp.Or(lineage.Current(records, records.Get(to), linkSteps), &record.State{ID: to})
+	for _, held := range heldLinks(records, state) {
+		if held.shown != (Linked{as, to}) && held.shown != (Linked{as, current.ID}) {
 			continue
 		}
-		if err := recordLinkRemoval(ctx, d, actor, holder, side.link); err != nil {
+		if err := recordLinkRemoval(ctx, d, actor, held.holder, held.stored); err != nil {
 			return nil, err
 		}
-		if _, err := d.Edit(ctx, actor, Intent{Record: side.holder, Action: "unlink", Mutations: []record.Mutation{{
-			Op: record.OpRemove, Field: record.FieldLinks, Value: side.link.Value(),
+		if _, err := d.Edit(ctx, actor, Intent{Record: held.holder.ID, Action: "unlink", Mutations: []record.Mutation{{
+			Op: record.OpRemove, Field: record.FieldLinks, Value: held.stored.Value(),
 		}}}); err != nil {
 			return nil, err
 		}
+	}
+	if err := records.Err(); err != nil {
+		return nil, err
 	}
 	return d.store.View(state.ID)
 }

@@ -1,6 +1,11 @@
 package desk
 
 import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -16,10 +21,8 @@ func (d *Desk) MergedInto(state *record.State) record.ID {
 
 // MergedIntoBy returns the ticket that one was merged into, or the zero id, reading other records from r.
 func (d *Desk) MergedIntoBy(r record.Reader, state *record.State) record.ID {
-	if mergedInto := d.RulesOf(state.Kind).MergedInto; mergedInto != nil {
-		return mergedInto(r, state)
-	}
-	return record.ID{}
+	into, _ := lineage.MergedInto(r, state) // a cycle cannot be checked while a record is unreadable
+	return into
 }
 
 // IsWorkedOnElsewhere reports whether a record was moved to another site, was merged into another record, or belongs to another tool.
@@ -27,12 +30,16 @@ func (d *Desk) IsWorkedOnElsewhere(r record.Reader, state *record.State) bool {
 	return sitemove.MovedTo(state) != "" || d.MergedIntoBy(r, state) != (record.ID{}) || d.hooks.isExternal(state)
 }
 
-// MergedFrom returns the records that were merged into one, directly or through others, oldest first.
+// MergedFrom returns the records that were merged or converted into one, directly or through others, oldest first. It leaves out archived
+// tickets and whatever was merged into those.
 func (d *Desk) MergedFrom(state *record.State) ([]*record.State, error) {
-	if mergedFrom := d.RulesOf(state.Kind).MergedFrom; mergedFrom != nil {
-		return mergedFrom(d, state)
-	}
 	records := d.Records()
-	duplicates := records.Duplicates(state)
-	return duplicates, records.Err()
+	merged := lineage.Family(records, state, lineage.TicketMerge|lineage.RecordMerge)[1:]
+	slices.SortFunc(merged, CompareCreations)
+	return merged, records.Err()
+}
+
+// CompareCreations orders records by their creation, oldest first.
+func CompareCreations(a, b *record.State) int {
+	return cmp.Or(cmp.Compare(a.Created.When(), b.Created.When()), bytes.Compare(a.ID[:], b.ID[:]))
 }

@@ -135,11 +135,7 @@ type KindRules struct {
 
 	// MergeField is the field that a person sets to merge a record into another.
 	MergeField string
-	// MergedInto returns the record that one was merged into, or the zero id.
-	MergedInto func(r record.Reader, state *record.State) record.ID
-	// MergedFrom returns the records that were merged into one, directly or through others, oldest first.
-	MergedFrom func(d *Desk, state *record.State) ([]*record.State, error)
-	// Family returns the records whose tasks count as those of one record. The default is that record followed by MergedFrom.
+	// Family returns the records whose tasks count as those of one record. The default is that record followed by Desk.MergedFrom.
 	Family func(d *Desk, state *record.State) ([]*record.State, error)
 	// NameFields lists the fields besides the title by which the configuration may name a record.
 	NameFields []string

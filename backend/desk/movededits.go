@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/desk/lineage"
+	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/succession"
@@ -59,26 +61,26 @@ func seenAfterMove(old, here *record.State, m *record.Mutation) []record.EditID 
 }
 
 // LateEditDrafts returns the drafts that apply, at its new site and in its author's name, the oldest edit that reached a record after it
-// had moved. The values merge as if the record had stayed. A decision, an edit that its author could not make now, and their later edits
-// stay parked for review.
+// had moved. The values merge as if the record had stayed. A decision that met another, an edit that its author could not make now,
+// and their later edits stay parked for review.
 func LateEditDrafts(d *Desk, old *record.State) ([]record.Draft, error) {
-	here, err := sitemove.Latest(d.Views(), old)
+	here, err := lineage.Follow(d.Views(), old, lineage.Move)
 	if err != nil || here == old || d.spaces == nil {
 		return nil, err
 	}
 	var late []*record.Edit
-	settling := d.tentative(old.ID)
+	isOfOld := func(m record.Mutation) bool { return m.Record == old.ID }
 	err = d.spaces.EachParkedIn(old.Space, func(e *record.Edit, o *record.Outcome) {
-		if o.Reason != nil && o.Reason.Code == string(ReasonMoved) && len(e.Mutations) > 0 && e.Mutations[0].Record == old.ID &&
-			!slices.ContainsFunc(settling, func(other *record.Edit) bool { return other.ResolvesParked(e.ID) }) {
+		if o.Reason != nil && o.Reason.Code == string(ReasonMoved) && slices.ContainsFunc(e.Mutations, isOfOld) &&
+			!slices.ContainsFunc(d.tentative(e.Mutations[0].Record), func(other *record.Edit) bool { return other.ResolvesParked(e.ID) }) {
 			late = append(late, e)
 		}
 	})
 	slices.SortFunc(late, func(a, b *record.Edit) int { return cmp.Or(cmp.Compare(a.Time, b.Time), a.ID.Compare(b.ID)) })
 	awaitsReview := map[record.ID]bool{}
 	for _, e := range late {
-		if !awaitsReview[e.Author] && onlyEditsValues(d, old, e) {
-			drafts, refusal := d.RetryDrafts(Actor{Person: e.Author}, []*record.Edit{e}, ownCorrections(old, here, e)...)
+		if !awaitsReview[e.Author] && isUncontested(d.Records(), old, e) {
+			drafts, refusal := d.RetryDrafts(Actor{Person: e.Author, Site: e.Space.Site()}, []*record.Edit{e}, ownCorrections(old, here, e)...)
 			if refusal == nil {
 				return drafts, err
 			}
@@ -88,13 +90,34 @@ func LateEditDrafts(d *Desk, old *record.State) ([]record.Draft, error) {
 	return nil, err
 }
 
-// onlyEditsValues reports whether an edit is a whole action that only changes ordinary values of one record.
-func onlyEditsValues(d *Desk, state *record.State, e *record.Edit) bool {
-	return e.First.IsZero() && !d.hooks.isJointDecision(state, e.Mutations) &&
-		!slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-			return m.Record != state.ID || sitemove.IsMoveField(m.Field) || m.Writes(record.FieldRestrictedTo, succession.Field) ||
-				!slices.Contains([]record.Op{record.OpSet, record.OpText, record.OpAdd, record.OpRemove}, m.Op)
-		})
+// isUncontested reports whether an edit is a whole action on a moved record that only changes values, and that replaces no decision which
+// its author had not seen.
+func isUncontested(records *RecordCache, old *record.State, e *record.Edit) bool {
+	d, document := records.desk, records.desk.hooks.documentOf(e.Mutations)
+	ordinary := []record.Op{record.OpSet, record.OpText, record.OpAdd, record.OpRemove, record.OpAppend, record.OpTransition}
+	return e.First.IsZero() && !slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+		if document != nil && m.Record == document.Record {
+			return false
+		}
+		seen := records.Get(m.Record)
+		if seen == nil || m.Record != old.ID && document == nil || sitemove.IsMoveField(m.Field) || !slices.Contains(ordinary, m.Op) ||
+			m.Writes(record.FieldRestrictedTo, succession.Field, conversion.FieldMergedInto, trait.FieldVotes) {
+			return true
+		}
+		now := lineage.Current(records, seen, lineage.Move)
+		if m.Op != record.OpTransition && (document == nil || m.Op != record.OpSet) &&
+			!(d.hooks.isDecidedTogether(seen.Kind, m.Field) && d.hooks.isJointDecision(seen, e.Mutations)) {
+			return false
+		}
+		left, current := seen.Origin(m.Field), now.Origin(m.Field)
+		isAsSeen := len(seen.Shown(m.Field))+len(now.Shown(m.Field)) == 0 || current.When() == left.When() && slices.Contains(m.Seen, left.Edit)
+		isOwn := current.Author == e.Author && current.When() != left.When()
+		isAnswered := slices.ContainsFunc(slices.Concat(now.Fields[trait.FieldReplies].Items, seen.Fields[trait.FieldReplies].Items),
+			func(reply record.Item) bool {
+				return reply.When() > left.When() && reply.Value.AsNamed()[trait.ItemExternal].AsFlag()
+			})
+		return !isAsSeen && !isOwn || m.Op == record.OpTransition && isAnswered
+	})
 }
 
 // ownCorrections returns the values with which a late edit replaces those of its author's previous late edit. That one has another id at

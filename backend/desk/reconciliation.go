@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/succession"
@@ -43,6 +44,9 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 		}
 		if state == nil {
 			continue
+		}
+		for k := range result.Mutations {
+			forgetUnseenCopy(state, &result.Mutations[k])
 		}
 		if reason := d.keepErased(state, e, result.Mutations); reason != nil {
 			return result, reason, nil
@@ -100,7 +104,7 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 		if reason == nil && (isAction || e.Action == actionAutomate) { // a rule may run after an immediate conversion
 			result.Mutations, reason = reconcileConversion(d.desk, r, state, result.Mutations)
 			if !isAction && conversion.IsFormer(state) {
-				result.Mutations = withoutValuesChosenSince(conversion.Current(r, state), result.Mutations)
+				result.Mutations = withoutValuesChosenSince(lineage.Current(r, state, lineage.Conversion), result.Mutations)
 			}
 		}
 		if reason != nil && isAction {
@@ -151,7 +155,7 @@ func (d *Decider) givesWay(state *record.State, field string, held *record.Held,
 			return true
 		}
 	}
-	for _, logged := range append(conversion.Former(d.desk.Views(), state), state) { // a run is logged where it was triggered
+	for _, logged := range append(lineage.Former(d.desk.Views(), state), state) { // a run is logged where it was triggered
 		if triggered, byRule := automation.TriggerTime(logged, held.Origin); byRule {
 			return e.Author != (record.ID{}) && triggered < e.Time
 		}

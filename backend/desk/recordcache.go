@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -78,6 +77,18 @@ func (c *RecordCache) Get(id record.ID) *record.State {
 	return state
 }
 
+// Committed makes the cache a reader, which also keeps a read error for Err.
+func (c *RecordCache) Committed(id record.ID) (*record.State, error) { return c.Get(id), nil }
+
+// NamingAsTarget implements lineage.Index.
+func (c *RecordCache) NamingAsTarget(state *record.State) []record.ID {
+	field := c.desk.RulesOf(state.Kind).MergeField
+	if field == "" {
+		return nil
+	}
+	return c.desk.Having(state.Kind, map[string][]string{field: {state.ID.String()}})
+}
+
 // Find returns the records of a kind that have, in each field of wanted, one of the listed values, oldest first and without archived ones.
 // It searches the query tables, which may lag behind the store.
 func (c *RecordCache) Find(kind string, wanted map[string][]string) []*record.State {
@@ -117,9 +128,7 @@ func (c *RecordCache) OfKind(kind string, ids []record.ID) (states []*record.Sta
 			states = append(states, state)
 		}
 	}
-	slices.SortFunc(states, func(a, b *record.State) int {
-		return cmp.Or(cmp.Compare(a.Created.When(), b.Created.When()), bytes.Compare(a.ID[:], b.ID[:]))
-	})
+	slices.SortFunc(states, CompareCreations)
 	return states
 }
 

@@ -29,8 +29,8 @@ type comparedRow struct {
 	postponedRow
 	key            string // see comparisonKey
 	share          share
-	id, shareID    lineage // that it derives as the first row with its number, and as a later one
-	title, created string  // like those of an earlierRecord
+	id, shareID    idStem // that it derives as the first row with its number, and as a later one
+	title, created string // like those of an earlierRecord
 	hasTimeOfDay   bool
 }
 
@@ -60,7 +60,7 @@ type comparison struct {
 	byName  map[nameKey]*rowGroup // by number and title, one of which is empty
 	copies  rowCounts
 	byTitle map[string][]*earlierRecord // for the rows without a number; nil until one needs it
-	isTaken map[lineage]bool            // the records that have a row
+	isTaken map[idStem]bool             // the records that have a row
 	newRows int                         // without a number
 	// hasKnownRows says that some row has certainly been imported, and hasOtherList that another list has used the same numbers.
 	hasKnownRows, hasOtherList bool
@@ -97,7 +97,7 @@ func (t *Table) findEarlierRecords(from io.ReadSeeker) error {
 	if len(t.rowsByNumber) == 0 || len(t.rowsByNumber) == 1 && t.rowsByNumber[""] > 0 && len(t.importedUnder("")) == 0 {
 		return nil
 	}
-	c := &comparison{Table: t, byName: map[nameKey]*rowGroup{}, copies: rowCounts{}, isTaken: map[lineage]bool{}}
+	c := &comparison{Table: t, byName: map[nameKey]*rowGroup{}, copies: rowCounts{}, isTaken: map[idStem]bool{}}
 	t.recordsByRow = map[string]record.ID{}
 	err := t.eachDataRow(from, c.collect)
 	t.copy = 0
@@ -138,7 +138,7 @@ func (c *comparison) collect(cells []string) error {
 	case err != nil:
 		return err
 	case number == "" && (existing != nil || isUndone):
-		c.isTaken[lineageOf(item.Record)], c.hasKnownRows = true, true
+		c.isTaken[stemOf(item.Record)], c.hasKnownRows = true, true
 		return nil
 	case number == "":
 		c.newRows++
@@ -175,11 +175,11 @@ func (c *comparison) indexTitles() error {
 func (c *comparison) addToGroup(item *Item, number string, cells []string) error {
 	row := &comparedRow{
 		postponedRow: postponedRow{tabular.Row{Cells: cells}, c.displayed, c.warnings}.clone(), key: c.comparisonKey(item.Title, cells),
-		share: share{item.Title, c.shareKey(item.Title, cells)}, id: lineageOf(item.Record), title: normaliseName(item.Title),
+		share: share{item.Title, c.shareKey(item.Title, cells)}, id: stemOf(item.Record), title: normaliseName(item.Title),
 	}
 	row.created, row.hasTimeOfDay = c.creationOfRow(cells)
 	shareID := c.deriveID("row:"+c.defaultKind.Name, row.share.key)
-	row.shareID = lineageOf(shareID)
+	row.shareID = stemOf(shareID)
 	name, ids := nameKey{"", row.title}, []record.ID(nil)
 	if number != "" {
 		name, ids = nameKey{number, ""}, []record.ID{item.Record, shareID}
@@ -224,7 +224,7 @@ func (t *Table) creationOfRow(cells []string) (created string, hasTimeOfDay bool
 func (c *comparison) pairCertain(g *rowGroup) (err error) {
 	if g.number == "" {
 		for _, e := range c.byTitle[g.Rows[0].title] {
-			if c.isTaken[lineageOf(e.id)] {
+			if c.isTaken[stemOf(e.id)] {
 				continue
 			}
 			if isImported, err := c.wasImported(e); err != nil {
@@ -244,12 +244,12 @@ func (c *comparison) pairCertain(g *rowGroup) (err error) {
 	g.Only(func(r *comparedRow, e *earlierRecord) bool { return e.state == nil && hasSameTitle(r, e) })
 	g.First(func(r *comparedRow, e *earlierRecord) bool {
 		isUnreadable := e.state != nil && (e.state.IsPlaceholder() || strings.Contains(e.state.Text(c.kind.Title), record.Removed))
-		return isUnreadable && r.id == lineageOf(e.id)
+		return isUnreadable && r.id == stemOf(e.id)
 	})
 	for paired, e := range g.Found {
-		c.isTaken[lineageOf(e.id)], c.hasKnownRows = true, true
+		c.isTaken[stemOf(e.id)], c.hasKnownRows = true, true
 		g.Rows = slices.DeleteFunc(g.Rows, func(r *comparedRow) bool { // assignShareID leaves such a row to be skipped as a repetition.
-			repeats := r.id == lineageOf(e.id) && !g.isLabel && !isSharedByParts(c.kind.Name) &&
+			repeats := r.id == stemOf(e.id) && !g.isLabel && !isSharedByParts(c.kind.Name) &&
 				(!c.sharesNumbers || !areUnlike(r.share.title, paired.share.title))
 			if repeats {
 				delete(c.recordsByRow, r.key)
@@ -263,9 +263,9 @@ func (c *comparison) pairCertain(g *rowGroup) (err error) {
 // pairByNumber pairs rows and records of one number. Every list counts from 1, so a plain number needs the title or the time of day too.
 func pairByNumber(g *rowGroup, isAlone bool) {
 	isPlain := isDigits(g.number)
-	g.First(func(r *comparedRow, e *earlierRecord) bool { return r.shareID == lineageOf(e.id) })
+	g.First(func(r *comparedRow, e *earlierRecord) bool { return r.shareID == stemOf(e.id) })
 	g.First(func(r *comparedRow, e *earlierRecord) bool {
-		return r.id == lineageOf(e.id) && g.mayCorrect(r, e) && (hasSameTitle(r, e) || isPlain && r.created == "")
+		return r.id == stemOf(e.id) && g.mayCorrect(r, e) && (hasSameTitle(r, e) || isPlain && r.created == "")
 	})
 	g.Only(func(r *comparedRow, e *earlierRecord) bool { return hasSameTitle(r, e) && !hasOtherTime(r, e) })
 	g.Only(func(r *comparedRow, e *earlierRecord) bool { return hasSameTime(r, e) && r.hasTimeOfDay })
@@ -284,7 +284,7 @@ func (c *comparison) pairByValues(g *rowGroup) (failure error) {
 		failure = cmp.Or(failure, err)
 		return !item.Skip.IsZero() && (mayKeepEdits || len(item.Kept) == 0)
 	}
-	hasCreated := func(r *comparedRow, e *earlierRecord) bool { return r.shareID == lineageOf(e.id) }
+	hasCreated := func(r *comparedRow, e *earlierRecord) bool { return r.shareID == stemOf(e.id) }
 	g.First(func(r *comparedRow, e *earlierRecord) bool { return hasCreated(r, e) && changesNothing(r, e, false) })
 	isSmall := len(g.Rows)*len(g.Records) <= trialsMax
 	g.First(func(r *comparedRow, e *earlierRecord) bool { return isSmall && changesNothing(r, e, false) })
@@ -335,17 +335,17 @@ func (c *comparison) ask() {
 // settle applies the answer to a group, and keeps its records from the rows that are not theirs.
 func (c *comparison) settle(g *rowGroup) {
 	updates := c.Mapping.Changed == changedUpdate
-	g.Records = slices.DeleteFunc(g.Records, func(e *earlierRecord) bool { return c.isTaken[lineageOf(e.id)] })
+	g.Records = slices.DeleteFunc(g.Records, func(e *earlierRecord) bool { return c.isTaken[stemOf(e.id)] })
 	if updates {
 		g.Only(func(r *comparedRow, e *earlierRecord) bool { return g.mayCorrect(r, e) && hasSameTitle(r, e) })
 		g.Only(hasSameTime)
 		g.Only(func(r *comparedRow, e *earlierRecord) bool { return g.mayCorrect(r, e) && !c.hasOtherList })
 	}
 	for r, e := range g.Found {
-		c.recordsByRow[r.key], c.shares[lineageOf(e.id)], c.isTaken[lineageOf(e.id)] = e.id, r.share, true
+		c.recordsByRow[r.key], c.shares[stemOf(e.id)], c.isTaken[stemOf(e.id)] = e.id, r.share, true
 	}
 	for _, e := range g.Records {
-		c.shares[lineageOf(e.id)] = share{}
+		c.shares[stemOf(e.id)] = share{}
 	}
 	added := 0
 	for _, r := range g.Rows {
@@ -363,7 +363,7 @@ func (c *comparison) settle(g *rowGroup) {
 func (c *comparison) announceNewRows() error {
 	for _, records := range c.byTitle {
 		for _, e := range records {
-			if c.newRows == 0 || e.state == nil || c.isTaken[lineageOf(e.id)] {
+			if c.newRows == 0 || e.state == nil || c.isTaken[stemOf(e.id)] {
 				continue
 			}
 			if isImported, err := c.wasImported(e); err != nil || isImported {

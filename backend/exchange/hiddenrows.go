@@ -22,10 +22,10 @@ type HiddenRecord struct {
 	IsFromSameFile bool
 }
 
-// lineage is what a record's id has in common with those of its replacements; see desk.ReplacementID.
-type lineage [12]byte
+// idStem is what a record's id has in common with those of its replacements; see desk.ReplacementID.
+type idStem [12]byte
 
-func lineageOf(id record.ID) lineage { return lineage(id[:]) }
+func stemOf(id record.ID) idStem { return idStem(id[:]) }
 
 // newRow is a row for which no record was found.
 type newRow struct {
@@ -65,18 +65,18 @@ func (t *Table) findHiddenRows(from io.ReadSeeker) error {
 	var missing []HiddenRecord
 	updates := t.Mapping.Changed == changedUpdate
 	for _, h := range hidden {
-		isListed := h.IsFromSameFile || slices.ContainsFunc(h.Neighbours, func(id record.ID) bool { return found[lineageOf(id)] })
+		isListed := h.IsFromSameFile || slices.ContainsFunc(h.Neighbours, func(id record.ID) bool { return found[stemOf(id)] })
 		id, isRow := byNumber[h.Number]
-		if isRow = isRow && h.Number != ""; !isRow && !found[lineageOf(h.ID)] && (isListed || updates) && !h.Created.IsZero() {
+		if isRow = isRow && h.Number != ""; !isRow && !found[stemOf(h.ID)] && (isListed || updates) && !h.Created.IsZero() {
 			id, isRow = t.redatedRow(rows, h)
 		}
 		if isRow {
-			t.hiddenIDs[id], found[lineageOf(h.ID)] = h.ID, true
+			t.hiddenIDs[id], found[stemOf(h.ID)] = h.ID, true
 		} else if isListed {
 			missing = append(missing, h)
 		}
 	}
-	missing = slices.DeleteFunc(missing, func(h HiddenRecord) bool { return found[lineageOf(h.ID)] })
+	missing = slices.DeleteFunc(missing, func(h HiddenRecord) bool { return found[stemOf(h.ID)] })
 	lacksDate := slices.ContainsFunc(missing, func(h HiddenRecord) bool { return h.Created.IsZero() })
 	for _, row := range rows {
 		t.mayBeHidden[row.id] = len(missing) > 0 && !row.isNumbered && (!row.isDated || lacksDate)
@@ -85,10 +85,10 @@ func (t *Table) findHiddenRows(from io.ReadSeeker) error {
 }
 
 // matchRows returns the records that the table's rows stand for, and the rows that have none.
-func (t *Table) matchRows(from io.ReadSeeker) (found map[lineage]bool, rows []newRow, err error) {
+func (t *Table) matchRows(from io.ReadSeeker) (found map[idStem]bool, rows []newRow, err error) {
 	defer clear(t.traitsByKey)
 	defer clear(t.seen)
-	found = map[lineage]bool{}
+	found = map[idStem]bool{}
 	err = t.eachDataRow(from, func(cells []string) error {
 		t.withdrawSharedKeys(cells)
 		match, err := t.findForIndex(cells)
@@ -101,7 +101,7 @@ func (t *Table) matchRows(from io.ReadSeeker) (found map[lineage]bool, rows []ne
 		if match != nil {
 			existing, item.Record = match, match.ID
 		}
-		t.seen[item.Record], found[lineageOf(item.Record)] = true, true
+		t.seen[item.Record], found[stemOf(item.Record)] = true, true
 		if _, isUndone := t.directory.undone.byID[item.Record]; existing == nil && !isUndone {
 			number, hasNoIdentifier := t.sourceNumber(cells), t.identityKey(cells) == ""
 			isShare := slices.ContainsFunc(t.warnings, func(w Warning) bool { return w.Cause == WarnSharedKey })
@@ -119,7 +119,7 @@ func (t *Table) matchRows(from io.ReadSeeker) (found map[lineage]bool, rows []ne
 // redatedRow returns the id of the row that would derive a record's id if it still had that record's creation time; see deriveRowID.
 func (t *Table) redatedRow(rows []newRow, h HiddenRecord) (record.ID, bool) {
 	created := minuteKey(h.Created)
-	derives := func(key string) bool { return lineageOf(t.deriveID("row:"+t.defaultKind.Name, key)) == lineageOf(h.ID) }
+	derives := func(key string) bool { return stemOf(t.deriveID("row:"+t.defaultKind.Name, key)) == stemOf(h.ID) }
 	for _, row := range rows {
 		if key := row.number + "\x1f" + created; row.number != "" && (derives(key) || derives(key+"\x1f"+row.title)) {
 			return row.id, true

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -49,7 +50,7 @@ func (t *Table) nextOrPostponedRow() (tabular.Row, error) {
 // imported what an earlier import made of it; either may be nil.
 func (t *Table) keptRecord(cells []string, found, imported *record.State) (*record.State, error) {
 	views := sitemove.ReaderFunc(t.views.View)
-	if kept, err := succession.Kept(views, found); kept != nil || err != nil {
+	if kept, err := lineage.Kept(views, found); kept != nil || err != nil {
 		return kept, err
 	}
 	for _, field := range t.identifying {
@@ -57,7 +58,7 @@ func (t *Table) keptRecord(cells []string, found, imported *record.State) (*reco
 			return found, nil
 		}
 	}
-	kept, err := succession.Kept(views, imported)
+	kept, err := lineage.Kept(views, imported)
 	if kept != nil && found != nil && found.ID != kept.ID {
 		return nil, nil
 	}

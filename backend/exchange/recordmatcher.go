@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -58,7 +59,7 @@ func (t *Table) assignID(item *Item, cells []string) (existing *record.State, er
 
 // adoptID gives an item the id of an earlier record, and returns that unless it is undone.
 func (t *Table) adoptID(item *Item, cells []string, id record.ID) (*record.State, error) {
-	isDerived := lineageOf(id) == lineageOf(item.Record)
+	isDerived := stemOf(id) == stemOf(item.Record)
 	existing, err := t.viewReplaced(id)
 	if item.Record = id; existing == nil {
 		return nil, err
@@ -214,7 +215,7 @@ func (t *Table) lookUp(item *Item, key string) (*record.State, error) {
 		item.Record = existing.ID
 	}
 	if existing != nil && existing.Kind == asset.Asset && existing.Archived {
-		existing, err = sitemove.Latest(sitemove.ReaderFunc(t.views.View), existing)
+		existing, err = lineage.Follow(sitemove.ReaderFunc(t.views.View), existing, lineage.Move)
 		item.Record, item.Space = existing.ID, existing.Space
 	}
 	return existing, err

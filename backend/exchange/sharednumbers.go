@@ -52,9 +52,9 @@ func (t *Table) assignShareID(item *Item, cells []string) (existing *record.Stat
 		return nil, false, nil
 	}
 	key := t.shareKey(item.Title, cells)
-	holder, isHeld := t.shares[lineageOf(item.Record)]
+	holder, isHeld := t.shares[stemOf(item.Record)]
 	if !isHeld {
-		t.shares[lineageOf(item.Record)] = share{strings.Clone(item.Title), key}
+		t.shares[stemOf(item.Record)] = share{strings.Clone(item.Title), key}
 		return nil, false, nil
 	}
 	isRetitled := holder.title != item.Title && areUnlike(holder.title, item.Title) && t.explicitTitle(cells) != ""
@@ -64,7 +64,7 @@ func (t *Table) assignShareID(item *Item, cells []string) (existing *record.Stat
 	t.warn(WarnSharedKey, t.keyColumn, cells[t.keyColumn])
 	for free := key; ; free += "\x1e" { // The record that once had these values may have been corrected since.
 		existing, err = t.lookUp(item, free)
-		if holder, isHeld := t.shares[lineageOf(item.Record)]; err != nil || !isHeld || holder.key == key {
+		if holder, isHeld := t.shares[stemOf(item.Record)]; err != nil || !isHeld || holder.key == key {
 			return existing, true, err
 		}
 	}
@@ -72,7 +72,7 @@ func (t *Table) assignShareID(item *Item, cells []string) (existing *record.Stat
 
 // belongsToNoRow reports whether findEarlierRecords has compared a record with the rows, and given it to none.
 func (t *Table) belongsToNoRow(id record.ID) bool {
-	holder, isHeld := t.shares[lineageOf(id)]
+	holder, isHeld := t.shares[stemOf(id)]
 	return isHeld && holder == share{}
 }
 

@@ -95,8 +95,8 @@ type Table struct {
 	traitsByKey  map[nameKey]string      // see withdrawSharedKeys
 	labelColumns []int                   // see findLabelColumns
 
-	sharesNumbers bool              // see mayShareNumbers
-	shares        map[lineage]share // see assignShareID
+	sharesNumbers bool             // see mayShareNumbers
+	shares        map[idStem]share // see assignShareID
 
 	referenced   map[int]int // for each column that cites other rows, the column of their keys
 	rowsByKey    map[rowKey]record.ID
@@ -175,7 +175,7 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		dated:           map[nameKey]byDate{},
 		identifierLines: map[nameKey]int{},
 		traitsByKey:     map[nameKey]string{},
-		shares:          map[lineage]share{},
+		shares:          map[idStem]share{},
 		models:          map[string]modelValues{},
 		amountHeadings:  map[int]string{},
 		periods:         map[string]contract.Period{},

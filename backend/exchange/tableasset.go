@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/succession"
@@ -114,7 +115,7 @@ func (t *Table) findByIdentifier(row tabular.Row) (existing *record.State, probl
 func (t *Table) holderOf(key nameKey) (state *record.State, err error) {
 	for _, entry := range t.options.Directory.byName[key] {
 		if state, err = t.views.View(entry.ID); err == nil {
-			state, err = sitemove.Latest(sitemove.ReaderFunc(t.views.View), state)
+			state, err = lineage.Follow(sitemove.ReaderFunc(t.views.View), state, lineage.Move)
 		}
 		if err != nil || succession.MergedInto(state) == (record.ID{}) {
 			break

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -35,7 +36,7 @@ func openingMessage(v *Services, state *record.State) []ConversationEntry {
 	if text == "" && len(files) == 0 {
 		return nil
 	}
-	whole := conversion.Whole(v.Desk.Views(), state)
+	whole := lineage.Whole(v.Desk.Views(), state)
 	origin := whole.Created
 	if written := whole.Origin(trait.FieldDescription); written.Edit == origin.Edit { // as of a forwarded email
 		origin.Author = cmp.Or(written.Author, origin.Author)

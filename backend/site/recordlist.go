@@ -7,9 +7,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
+	"holdfast/backend/desk/lineage"
+	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -267,7 +271,7 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 	switch {
 	case separated && slices.Contains(facets, name):
 		keys, err := v.FacetKeys(kind, name, word)
-		q.Filters[name] = append(q.Filters[name], keys...)
+		q.Filters[name] = append(q.Filters[name], withEarlierRecords(v, kind, name, keys)...)
 		return err
 	case separated && slices.Contains(dates, date):
 		span, err := ParseDateRange(word, v.Now().In(zone), DayStartFunc(kind, date, zone))
@@ -291,6 +295,23 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 			"filter", filter, "kind", i18n.Term(kind.Label), "fields", strings.Join(slices.Concat(facets, dates, numericFields), ", "),
 		),
 	)
+}
+
+// withEarlierRecords adds to the keys of a reference the records that continue in them, so that a record keeps its dependants.
+func withEarlierRecords(v *Services, kind *record.Kind, facet string, keys []string) []string {
+	if field, _ := kind.Field(facet); field.Type != record.TypeRef && field.Type != record.TypeLink || facet == conversion.FieldMergedInto {
+		return keys
+	}
+	records := v.Desk.Records()
+	for _, key := range keys {
+		id, _ := uuid.Parse(key) // no record has the zero id
+		for _, member := range lineage.Family(records, records.Get(id), lineage.Same|lineage.TicketMerge) {
+			if member.ID != id {
+				keys = append(keys, member.ID.String())
+			}
+		}
+	}
+	return keys
 }
 
 // FacetKeys returns the facet keys that a filter value matches: by key, by label, or for states by phase, such as "open". "me" stands

@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -84,7 +84,7 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
 	state = withConvertedRivals(se, kind, state)
-	original := conversion.Whole(se.Desk.Views(), state)
+	original := lineage.Whole(se.Desk.Views(), state)
 	view := RecordView{
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
 		Provisional: se.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,

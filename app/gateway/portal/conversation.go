@@ -10,6 +10,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/entryfile"
@@ -34,7 +35,7 @@ type message struct {
 // description returns a record's description, or else its body, as a message with its author and attachments.
 func (v *visit) description(state *record.State) message {
 	text := cmp.Or(state.Text(trait.FieldDescription), state.Text(knowledge.FieldBody))
-	if formers := conversion.Former(v.records.Reader(), state); len(formers) > 0 && len(entryfile.Of(state).Files(state.ID)) == 0 {
+	if formers := lineage.Former(v.records.Reader(), state); len(formers) > 0 && len(entryfile.Of(state).Files(state.ID)) == 0 {
 		state = formers[0] // it has the author and the files
 	}
 	text = v.services.Desk.Approvals().FormOf(state).Display(text, v.Locale)

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -35,7 +36,7 @@ func (v *visit) newListRow(state *record.State) listRow {
 	row := listRow{
 		ID: state.ID, Number: v.services.NumberOf(state), Title: state.Text(trait.FieldTitle),
 		Status: v.Locale.Term(v.services.StatusLabel(current)), Phase: v.services.Desk.PhaseOf(current),
-		Created: conversion.Whole(v.records.Reader(), state).Created.When(),
+		Created: lineage.Whole(v.records.Reader(), state).Created.When(),
 	}
 	if requester := state.Ref(trait.FieldCaller); requester != v.person.ID && (v.followsDirectly(state) || !v.follows(state)) {
 		row.Caller = v.services.Desk.NameOf(requester)

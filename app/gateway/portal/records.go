@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
@@ -101,7 +101,7 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	}
 	for _, merged := range threads[1:] {
 		if merged.since == 0 {
-			if number := v.newListRow(merged.state).Number; conversion.Current(v.records.Reader(), merged.state).ID == state.ID {
+			if number := v.newListRow(merged.state).Number; lineage.Current(v.records.Reader(), merged.state, lineage.Conversion).ID == state.ID {
 				s.FormerNumbers = append(s.FormerNumbers, number)
 			} else {
 				s.Merged = append(s.Merged, number)

@@ -105,18 +105,6 @@ func Destination(r record.Reader, old *record.State) (record.ID, *record.State, 
 	return record.ID{}, nil, nil
 }
 
-// Latest follows a record through its moves, as far as r has it. It returns state, which may be nil, if that has not arrived elsewhere.
-func Latest(r record.Reader, state *record.State) (*record.State, error) {
-	for state != nil && MovedTo(state) != "" {
-		_, next, err := Destination(r, state)
-		if next == nil {
-			return state, err
-		}
-		state = next
-	}
-	return state, nil
-}
-
 // ReaderFunc adapts a function to record.Reader.
 type ReaderFunc func(record.ID) (*record.State, error)
 

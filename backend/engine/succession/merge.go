@@ -31,22 +31,6 @@ func MergedInto(state *record.State) record.ID {
 	return record.ID{}
 }
 
-// Kept returns the record that stands for a merged one after all further merges and moves. It returns nil if state is nil or not merged,
-// or if r lacks that record.
-func Kept(r record.Reader, state *record.State) (kept *record.State, err error) {
-	var passed []record.ID // tentative merges may form a circle
-	for into := MergedInto(state); into != (record.ID{}); into = MergedInto(kept) {
-		if kept, err = r.Committed(into); err == nil {
-			kept, err = sitemove.Latest(r, kept)
-		}
-		if err != nil || slices.Contains(passed, into) {
-			return nil, err
-		}
-		passed = append(passed, into)
-	}
-	return kept, nil
-}
-
 // WithMerging returns a copy of kinds in which the named ones are Mergeable.
 func WithMerging(kinds record.Catalogue, names ...string) record.Catalogue {
 	kinds = slices.Clone(kinds)

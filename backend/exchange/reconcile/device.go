@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/exchange"
@@ -83,7 +84,7 @@ func (b *batch) load(id record.ID) (*device, error) {
 	if err != nil || state == nil {
 		return nil, err
 	}
-	latest, err := sitemove.Latest(sitemove.ReaderFunc(b.View), state)
+	latest, err := lineage.Follow(sitemove.ReaderFunc(b.View), state, lineage.Move)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +101,7 @@ func (b *batch) followMovedRelations(d *device) error {
 		for i, relation := range report.Relations {
 			other, err := b.View(relation.To)
 			if err == nil {
-				other, err = sitemove.Latest(sitemove.ReaderFunc(b.View), other)
+				other, err = lineage.Follow(sitemove.ReaderFunc(b.View), other, lineage.Move)
 			}
 			if err != nil {
 				return err

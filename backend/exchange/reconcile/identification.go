@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -202,7 +203,7 @@ func (b *batch) create(reported *inventory.Inventory, row inventory.Row, identit
 		}
 		serial := match.Key(match.Serial, taken.text(asset.FieldSerial))
 		if taken.stored.Archived && !match.Contradicts(keys, []string{serial}, match.Serial) {
-			kept, err := succession.Kept(sitemove.ReaderFunc(b.View), taken.stored)
+			kept, err := lineage.Kept(sitemove.ReaderFunc(b.View), taken.stored)
 			if kept == nil {
 				return taken, err
 			}

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -59,7 +59,7 @@ func New(c Config) *Feed {
 	f.tables = query.NewTables(query.TablesConfig{
 		Store: c.Pending.Watch(c.Store), Kinds: c.Desk.Kinds(), Groups: c.Modules.sharedTables(), Phase: c.Desk.PhaseOf,
 		Provisional: c.Provisional, Parked: f.parked.of, Due: c.Desk.Due,
-		Created: func(state *record.State) clock.Stamp { return conversion.Whole(c.Desk.Views(), state).Created.When() },
+		Created: func(state *record.State) clock.Stamp { return lineage.Whole(c.Desk.Views(), state).Created.When() },
 	})
 	return f
 }

@@ -27,7 +27,7 @@ var areaAdapters = []string{
 // disk, a network or a clock. A new area's model is pure without being listed.
 var purePackages = []string{
 	"./backend/core/clock", "./backend/core/fault", "./backend/core/feature", "./backend/core/i18n", "./backend/core/limit",
-	"./backend/core/collation", "./backend/core/money",
+	"./backend/core/collation", "./backend/core/money", "./backend/desk/lineage",
 	"./backend/engine/attachment", "./backend/engine/audit", "./backend/engine/clusterrecovery", "./backend/engine/entryfile",
 	"./backend/engine/identity", "./backend/engine/impact", "./backend/engine/link", "./backend/engine/policy",
 	"./backend/engine/priority", "./backend/engine/record/...", "./backend/engine/reference", "./backend/engine/savedview",

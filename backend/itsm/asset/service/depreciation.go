@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/format/tabular"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/depreciation"
@@ -152,7 +152,7 @@ func ComputeBookValues(ctx context.Context, v *site.Services, in *BookValuesInpu
 		if err != nil {
 			return list, err
 		}
-		latest, err := sitemove.Latest(v.Desk.Views(), state)
+		latest, err := lineage.Follow(v.Desk.Views(), state, lineage.Move)
 		if err != nil {
 			return list, err
 		}

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -61,6 +62,7 @@ func (h Handover) assetDrafts(d *desk.Desk, actor desk.Actor, id record.ID) ([]r
 	if err != nil {
 		return nil, err
 	}
+	state = lineage.Current(d.Views(), state, lineage.Move|lineage.RecordMerge)
 	status := asset.InStock
 	var user, until, lender record.Value
 	if h.Direction == supply.Issued {
@@ -84,7 +86,7 @@ func (h Handover) assetDrafts(d *desk.Desk, actor desk.Actor, id record.ID) ([]r
 			mutations = append(mutations, state.SetMutation(decided.Field, decided.Value))
 		}
 	}
-	return d.EditDrafts(actor, desk.Intent{Record: id, Mutations: mutations})
+	return d.EditDrafts(actor, desk.Intent{Record: state.ID, Mutations: mutations})
 }
 
 // repeatHandover returns the drafts for the handover of a parked edit. The values of its first asset count, because people correct those.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -39,7 +40,7 @@ func (b *Books) splitMovedAssets(assets map[record.ID]assetData) {
 		if old.Kind != asset.Asset {
 			continue
 		}
-		latest, err := sitemove.Latest(b.r.Cache.Reader(), old)
+		latest, err := lineage.Follow(b.r.Cache.Reader(), old, lineage.Move)
 		b.r.Cache.Fail(err)
 		data, hasCosts := assets[latest.ID]
 		switch {

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -31,7 +32,7 @@ func retentionStart(r *site.ReadContext, state *record.State) time.Time {
 	if succession.MergedInto(state) != (record.ID{}) {
 		state = r.Cache.Survivor(state)
 	}
-	state, err := sitemove.Latest(r.Cache.Reader(), state)
+	state, err := lineage.Follow(r.Cache.Reader(), state, lineage.Move)
 	if r.Cache.Fail(err); state == nil || sitemove.MovedTo(state) != "" && !sitemove.WasImported(state) {
 		return time.Time{}
 	}

@@ -1,13 +1,11 @@
 package inbound
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/connection"
@@ -25,7 +23,7 @@ func (r *mailRouter) audience(t thread, author record.ID) []record.ID {
 	}
 	t.audience = slices.Clone(t.audience)
 	for i, id := range t.audience {
-		if current := conversion.Current(r.records.Reader(), r.records.Get(id)); current != nil {
+		if current := lineage.Current(r.records, r.records.Get(id), lineage.Same); current != nil {
 			t.audience[i] = current.ID
 		}
 	}
@@ -72,13 +70,7 @@ func (r *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID 
 	return []record.ID{about.ID}
 }
 
-// afterMoves returns the ticket at the site to which state was moved, or else state itself. It does not follow merges. A read error is
-// stored in r.err.
+// afterMoves returns the ticket at the site to which state was moved, or else state itself. It does not follow merges.
 func (r *mailRouter) afterMoves(state *record.State) *record.State {
-	if state == nil || sitemove.MovedTo(state) == "" {
-		return state
-	}
-	_, landed, err := sitemove.Destination(r.records.Reader(), state)
-	r.err = cmp.Or(r.err, err)
-	return cmp.Or(landed, state)
+	return lineage.Current(r.records, state, lineage.Move)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -122,7 +122,7 @@ func (e envelope) autoSubmitted() string {
 // incoming mails. It leaves out mails that became work notes, and those of people who joined through a merge, because a Message-ID often
 // reveals its sender.
 func threadReferences(records *desk.RecordCache, about *record.State, from string) (ids []string) {
-	for _, one := range conversion.Records(records.Reader(), about) {
+	for _, one := range lineage.WithFormer(records.Reader(), about) {
 		ids = append(ids, ownReferences(records, one, from)...)
 	}
 	return ids

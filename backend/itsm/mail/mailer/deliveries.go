@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/connection"
@@ -80,7 +80,7 @@ func (b deliveryBatch) addMailDeliveries(state *record.State, edit record.EditID
 // team, its team's, its site's, or the oldest. Mailboxes that restrict to another team come last, because replies arrive there. It returns
 // nil if there is none.
 func (b deliveryBatch) mailboxFor(about *record.State, mailboxes []*record.State) *record.State {
-	original := conversion.Records(b.Records.Reader(), about)[0]
+	original := lineage.WithFormer(b.Records.Reader(), about)[0]
 	first := cmp.Or(b.Records.Referring(mailmodel.KindMail, connection.FieldAbout, original.ID)...)
 	isGeneral := func(one *record.State) bool { return one.Ref(mailmodel.FieldRestrictTo) == record.ID{} }
 	for _, fits := range []func(*record.State) bool{

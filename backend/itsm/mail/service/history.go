@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -33,7 +34,7 @@ type EarlierMessage struct {
 // internal notes, even for agents, because a mail's history travels on with every answer and forward. Agents may see all of it.
 // Anybody else may see only what they wrote or were sent, so that copying somebody does not disclose what came before.
 func EarlierMessages(records *desk.RecordCache, about *record.State, readers []MailReader) []EarlierMessage {
-	all := conversationOf(records, conversion.Whole(records.Reader(), about))
+	all := conversationOf(records, lineage.Whole(records.Reader(), about))
 	for _, reader := range readers {
 		isAgent := reader.Person != (record.ID{}) && records.Desk().IsAgent(reader.Person)
 		if isAgent && identity.MayRead(records.Reader(), reader.Person, about) {

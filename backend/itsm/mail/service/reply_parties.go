@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -20,7 +21,7 @@ import (
 // party holds the people of one ticket. A merge target has a party for itself and for each merged ticket, and each gets its own email.
 type party struct {
 	ticket      *record.State
-	ids         []record.ID // of the ticket and of its records before conversions
+	ids         []record.ID // of the ticket and of its records before conversions and moves
 	restriction record.ID
 	requester   *record.State   // nil if there is none who may receive replies
 	watchers    []*record.State // those who may receive replies and are not agents
@@ -30,7 +31,7 @@ type party struct {
 // participantsOf returns the party of member, without its proposed recipients, for the replies that are written on holder.
 func participantsOf(records *desk.RecordCache, holder, member *record.State) party {
 	p := party{ticket: member, restriction: cmp.Or(holder.RestrictedTo(), member.RestrictedTo())}
-	for _, one := range conversion.Records(records.Reader(), member) {
+	for _, one := range lineage.Family(records, member, lineage.Same) {
 		p.ids = append(p.ids, one.ID)
 	}
 	mayRead := func(id record.ID) bool {

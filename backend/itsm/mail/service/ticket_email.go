@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -244,7 +245,7 @@ func (e *outgoingEmail) copyMergedFiles(text string) (copies []attachment.File, 
 	for _, merged := range ticketservice.MergedTickets(e.records, e.ticket) {
 		for _, file := range attachment.Of(merged) {
 			if at := slices.Index(e.files, file.ID); at >= 0 && desk.KeepsRestriction(merged, e.ticket) {
-				id := desk.CopiedEntryID(e.ticket.ID, file.ID)
+				id := lineage.CopiedEntryID(e.ticket.ID, file.ID)
 				text = strings.ReplaceAll(text, attachment.Path(merged.ID, file.ID), attachment.Path(e.ticket.ID, id))
 				e.files[at], file.ID = id, id
 				copies = append(copies, file)

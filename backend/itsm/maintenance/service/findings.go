@@ -10,11 +10,10 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/asset"
@@ -161,9 +160,9 @@ func workedOnAs(c *desk.JobContext, records *desk.RecordCache, id record.ID) (st
 		if state = records.Get(id); state == nil {
 			return nil
 		}
-		moved, err := sitemove.Latest(c.Reader, conversion.Current(c.Reader, state))
+		moved, err := lineage.Follow(c.Reader, lineage.Current(c.Reader, state, lineage.Conversion), lineage.Move)
 		records.Fail(err)
-		state = conversion.Current(c.Reader, moved)
+		state = lineage.Current(c.Reader, moved, lineage.Conversion)
 		id = c.Desk.MergedIntoBy(c.Reader, state)
 	}
 	return state
@@ -172,7 +171,7 @@ func workedOnAs(c *desk.JobContext, records *desk.RecordCache, id record.ID) (st
 // addTo returns the edits that add a finding to an incident as a note. They are two, because the records may be in different spaces.
 func (f *finding) addTo(locale i18n.Locale, incident *record.State) []record.Draft {
 	text := locale.Text(i18n.T("maintenance.furtherFinding", "This item was reported as failed again.")) + "\n\n" + f.text(locale)
-	note := desk.SystemNote(incident.ID, desk.CopiedEntryID(incident.ID, f.entry), markdown.Escape(text))
+	note := desk.SystemNote(incident.ID, lineage.CopiedEntryID(incident.ID, f.entry), markdown.Escape(text))
 	relation := record.Link{As: link.RelatesTo, To: f.inspection.ID}
 	if !slices.Contains(record.LinksOf(incident), relation) {
 		note = append(note, record.Mutation{Op: record.OpAdd, Record: incident.ID, Field: record.FieldLinks, Value: relation.Value()})

@@ -9,7 +9,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/monitoring/alert"
-	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 )
 
@@ -54,7 +53,7 @@ func CreateSourceToken(ctx context.Context, r *site.ReadContext, source *record.
 // them.
 func ListIncidentAlerts(_ context.Context, r *site.ReadContext, incident *record.State) (IncidentAlerts, error) {
 	view := IncidentAlerts{Alerts: []AlertView{}}
-	merged, err := ticketservice.MergedFrom(r.Desk, incident)
+	merged, err := r.Desk.MergedFrom(incident)
 	var incidents []string
 	for _, state := range append(merged, incident) {
 		incidents = append(incidents, state.ID.String())

@@ -198,7 +198,7 @@ func isSetByPerson(state *record.State, field string) bool {
 // resolves an incident that nobody has edited, and otherwise adds a note that mentions its editors and assignee. It returns none while
 // the incident, or one merged into it, has further alerts.
 func mutationsForClearedAlerts(d *desk.Desk, incident *record.State, clearedCount int) ([]record.Mutation, error) {
-	family, err := ticketservice.MergedFrom(d, incident)
+	family, err := d.MergedFrom(incident)
 	family = append(family, incident)
 	var ids []string
 	for _, state := range family {

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
@@ -52,7 +52,7 @@ type event struct {
 
 // originalID returns the id that a ticket had before its conversions, under which its mark is kept. It returns any other id unchanged.
 func (in *inboxReader) originalID(id record.ID) record.ID {
-	if formers := conversion.Former(in.Cache.Reader(), in.Cache.Get(id)); len(formers) > 0 {
+	if formers := lineage.Former(in.Cache.Reader(), in.Cache.Get(id)); len(formers) > 0 {
 		return formers[0].ID
 	}
 	return id
@@ -60,7 +60,7 @@ func (in *inboxReader) originalID(id record.ID) record.ID {
 
 // whereSet returns the record of a ticket on which a field got its value, so that the copy made by a conversion is no new event.
 func (in *inboxReader) whereSet(state *record.State, field string) *record.State {
-	for _, former := range slices.Backward(conversion.Former(in.Cache.Reader(), state)) {
+	for _, former := range slices.Backward(lineage.Former(in.Cache.Reader(), state)) {
 		if edit := state.Origin(field).Edit; !edit.IsZero() && edit != state.Created.Edit || state.Ref(field) != former.Ref(field) {
 			break
 		}

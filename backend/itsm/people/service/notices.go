@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -24,7 +25,7 @@ func noticesWithMerges(s *desk.RecordCache, state *record.State) []notification.
 		}
 		return (private[n.Author] || !ticket.AudienceIncludes(n.Audience, state.ID)) && !s.Desk().IsAgent(n.Person)
 	})
-	if conversion.IsFormer(state) {
+	if conversion.IsFormer(state) || len(state.Shown(ticket.FieldMergedInto)) > 0 && lineage.Continues(s, state, lineage.Move) {
 		return all // its people are notified through the current record
 	}
 	if grant, isApproved := s.Desk().Approvals().GrantOf(state); isApproved {

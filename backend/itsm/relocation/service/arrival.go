@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/succession"
@@ -88,11 +88,11 @@ func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, recoverySettled bool
 		if err != nil {
 			return nil, err
 		}
-		if drafts, err = moveEditsFor(d, r, conversion.Current(r, old), id, recoverySettled, drafts); err != nil {
+		if drafts, err = moveEditsFor(d, r, lineage.Current(r, old, lineage.Conversion), id, recoverySettled, drafts); err != nil {
 			return nil, err
 		}
 	}
-	return moveEditsFor(d, r, conversion.Current(r, state), id, recoverySettled, drafts)
+	return moveEditsFor(d, r, lineage.Current(r, state, lineage.Conversion), id, recoverySettled, drafts)
 }
 
 // moveEditsFor appends to drafts the next system edits that complete the move of the record old to another site, if it was moved. recent
@@ -135,11 +135,6 @@ func moveEditsFor(
 	case here == nil: // a recovery lost its arrival; a device that has it will bring it back with all later work
 		return drafts, nil
 	}
-	erasures, err := desk.ErasuresAcrossMove(d, here, old, duplicates)
-	if err != nil {
-		return nil, err
-	}
-	drafts = append(drafts, erasures...)
 	if following := missingEntries(withDuplicates(r, old, duplicates), here, nil); len(following) > 0 {
 		drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionCopyEntries, withRecord(here.ID, following)))
 	}

@@ -8,21 +8,23 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
+	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
 	"holdfast/backend/service/task"
 )
 
-// parentOf returns the record that a task, a visit or a part belongs to, or zero for any other record.
+// parentOf returns the record that a task, a visit, a part or a merged ticket belongs to, or zero for any other record.
 func parentOf(state *record.State) record.ID {
 	if state.Kind == asset.Asset {
 		return state.Ref(asset.FieldParent)
 	}
-	return cmp.Or(state.Shown(task.FieldFor).AsRef(), state.Shown(visit.FieldFor).AsRef())
+	return cmp.Or(state.Shown(task.FieldFor).AsRef(), state.Shown(visit.FieldFor).AsRef(), state.Ref(ticket.FieldMergedInto))
 }
 
 // childRecords returns the committed, unarchived records of a kind whose field refers to the record to, sorted by id. It finds them in the
@@ -46,7 +48,7 @@ func childRecords(d *desk.Desk, r record.Reader, kind, field string, to, recent 
 // childrenWithFormer is childRecords for a record together with those from which it was converted.
 func childrenWithFormer(d *desk.Desk, r record.Reader, kind, field string, of *record.State, recent record.ID) ([]*record.State, error) {
 	var all []*record.State
-	for _, parent := range conversion.Records(r, of) {
+	for _, parent := range lineage.WithFormer(r, of) {
 		children, err := childRecords(d, r, kind, field, parent.ID, recent)
 		if err != nil {
 			return nil, err
@@ -56,9 +58,9 @@ func childrenWithFormer(d *desk.Desk, r record.Reader, kind, field string, of *r
 	return all, nil
 }
 
-// moveChildren returns the system edits that follow a record's move to another site: they move its tasks and parts, and add a note
-// about each finished visit to here, its record at the new site. The visits stay in the timesheet of the site that made them.
-// recent is a child that the lists may not have yet.
+// moveChildren returns the system edits that follow a record's move to another site: they move its tasks, parts and merged tickets, and
+// add a note about each finished visit to here, its record at the new site. The visits stay in the timesheet of the site that made
+// them. recent is a child that the lists may not have yet.
 func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent record.ID) ([]record.Draft, error) {
 	tasks, err := childrenWithFormer(d, r, task.Task, task.FieldFor, old, recent)
 	if err != nil {
@@ -78,8 +80,13 @@ func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent
 	if err != nil {
 		return nil, err
 	}
+	if ticket.IsTicket(old.Kind) {
+		if parts, err = childrenWithFormer(d, r, old.Kind, ticket.FieldMergedInto, old, recent); err != nil {
+			return nil, err
+		}
+	}
 	for _, part := range parts { // each has its own edit, because a person may move it elsewhere first
-		if part.Kind == asset.Asset && part.Space == old.Space && sitemove.MovedTo(part) == "" {
+		if desk.IsMovable(d.Kinds(), part.Kind) && !conversion.IsFormer(part) && part.Space == old.Space && sitemove.MovedTo(part) == "" {
 			drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionMoveTasks, moveMutations(part.ID, here.Space.Site())))
 		}
 	}
@@ -101,12 +108,12 @@ func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent
 	return drafts, nil
 }
 
-// namesCompanion reports whether a field refers to a record with which its own moves: a parent, or a task's predecessor.
+// namesCompanion reports whether a field refers to a record with which its own moves: a parent, a merge's target or a task's predecessor.
 func namesCompanion(kind, field string) bool {
-	return field == task.FieldFor || field == task.FieldAfter || kind == asset.Asset && field == asset.FieldParent
+	return field == task.FieldFor || field == task.FieldAfter || field == ticket.FieldMergedInto || kind == asset.Asset && field == asset.FieldParent
 }
 
-// remapCompanions makes an arriving task or part refer to its parent and its predecessors by their ids at the new site.
+// remapCompanions makes an arriving record refer to those with which it moves by their ids at the new site.
 func remapCompanions(r record.Reader, kind string, mutations []record.Mutation) error {
 	for i := range mutations {
 		m := &mutations[i]
@@ -117,7 +124,7 @@ func remapCompanions(r record.Reader, kind string, mutations []record.Mutation) 
 		if err != nil {
 			return err
 		}
-		if named = conversion.Current(r, named); named == nil || sitemove.MovedTo(named) == "" {
+		if named = lineage.Current(r, named, lineage.Conversion); named == nil || sitemove.MovedTo(named) == "" {
 			continue
 		}
 		id, _, err := sitemove.Destination(r, named)

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/succession"
 	"holdfast/backend/engine/trait"
@@ -18,7 +18,7 @@ var mergeFields = []string{succession.Field, succession.FieldDuplicates, success
 // duplicatesOf returns the records that were merged into a moved one, without those that fewer people may read.
 func duplicatesOf(d *desk.Desk, r record.Reader, old *record.State) ([]*record.State, error) {
 	records := d.RecordsFrom(r)
-	duplicates := append(records.Duplicates(old), conversion.Former(r, old)...)
+	duplicates := append(records.Duplicates(old), lineage.Former(r, old)...)
 	duplicates = slices.DeleteFunc(duplicates, func(other *record.State) bool { return !desk.KeepsRestriction(other, old) })
 	return duplicates, records.Err()
 }
@@ -26,7 +26,7 @@ func duplicatesOf(d *desk.Desk, r record.Reader, old *record.State) ([]*record.S
 // withDuplicates returns a copy of a record that has its duplicates' notes and files instead of links to them. The duplicates stay at
 // their site, where the devices of the new one cannot read them.
 func withDuplicates(r record.Reader, old *record.State, duplicates []*record.State) *record.State {
-	whole := *conversion.Whole(r, old)
+	whole := *lineage.Whole(r, old)
 	whole.Fields = maps.Clone(whole.Fields)
 	whole.Fields[trait.FieldReplies] = old.Fields[trait.FieldReplies] // a ticket's former records are among the duplicates
 	for _, duplicate := range duplicates {

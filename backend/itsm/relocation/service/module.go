@@ -35,7 +35,7 @@ func Module() desk.Module {
 	}
 }
 
-// moveJob completes the move of a record to another site, together with its tasks, parts and visits, and an asset's late edits.
+// moveJob completes the move of a record to another site, together with its tasks, parts, visits, merged tickets and late edits.
 func moveJob() desk.Job {
 	concerned := func(_ *desk.Desk, state *record.State) bool {
 		return isPartOfMove(state) || parentOf(state) != (record.ID{}) || succession.MergedInto(state) != (record.ID{}) ||
@@ -49,7 +49,7 @@ func moveJob() desk.Job {
 				return nil, nil
 			}
 			drafts, err := MoveEdits(c.Desk, c.Reader, c.State.ID, c.RecoverySettled)
-			if err != nil || !isMovedAsset(c.State) {
+			if err != nil || sitemove.MovedTo(c.State) == "" || !isForwarded(c.State) {
 				return drafts, err
 			}
 			late, err := desk.LateEditDrafts(c.Desk, c.State)

@@ -37,7 +37,7 @@ func mergeTickets(h *desktest.Harness, remaining record.ID, others ...record.ID)
 func expectMerged(h *desktest.Harness, in record.ID, want ...record.ID) {
 	h.T.Helper()
 	state, _ := h.View(in)
-	got, err := ticketservice.MergedFrom(h.Desk, state)
+	got, err := h.Desk.MergedFrom(state)
 	if err != nil || len(got) != len(want) {
 		h.T.Fatalf("%d tickets stand in it, want %d: %v", len(got), len(want), err)
 	}

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -49,7 +50,7 @@ func Convert(ctx context.Context, r *site.ReadContext, state *record.State, in *
 	const op = "ticket.Convert"
 	d := r.Desk
 	entered, err := in.customValues(r, op, state)
-	if state = conversion.Current(d.Views(), state); err != nil || state.Kind == in.Kind {
+	if state = lineage.Current(d.Views(), state, lineage.Conversion); err != nil || state.Kind == in.Kind {
 		return r.RecordSummary(state.ID), err
 	}
 	draft, err := desk.ConversionDraft(d, r.Actor, state, in.Kind, entered)

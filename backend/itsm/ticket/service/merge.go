@@ -1,13 +1,10 @@
 package service
 
 import (
-	"bytes"
-	"cmp"
-	"slices"
-
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -17,45 +14,6 @@ import (
 
 // NotMergeable is the code of a merge that is not allowed.
 const NotMergeable fault.Code = "not_mergeable"
-
-// mergeTarget returns the ticket that one was merged into, or the zero id.
-func mergeTarget(r record.Reader, state *record.State) record.ID {
-	if len(state.Shown(ticket.FieldMergedInto)) == 0 {
-		return record.ID{}
-	}
-	into, err := ticket.MergedInto(r, state)
-	if err != nil {
-		return state.Shown(ticket.FieldMergedInto).AsRef() // a cycle cannot be checked while a record is unreadable
-	}
-	return into
-}
-
-// MergedFrom returns the tickets that were merged into one, directly or through others, oldest first. It leaves out archived tickets and
-// whatever was merged into those.
-func MergedFrom(d *desk.Desk, into *record.State) ([]*record.State, error) {
-	if !ticket.IsTicket(into.Kind) {
-		return nil, nil
-	}
-	var merged []*record.State
-	known := map[record.ID]bool{into.ID: true}
-	for queue := []record.ID{into.ID}; len(queue) > 0; queue = queue[1:] {
-		for _, id := range d.Having(into.Kind, map[string][]string{ticket.FieldMergedInto: {queue[0].String()}}) {
-			state, err := d.Store().View(id)
-			if err != nil {
-				return nil, err
-			}
-			if state == nil || known[id] || state.Archived || d.MergedInto(state) != queue[0] {
-				continue
-			}
-			known[id] = true
-			merged, queue = append(merged, state), append(queue, id)
-		}
-	}
-	slices.SortFunc(merged, func(a, b *record.State) int {
-		return cmp.Or(cmp.Compare(a.Created.When(), b.Created.When()), bytes.Compare(a.ID[:], b.ID[:]))
-	})
-	return merged, nil
-}
 
 // requireMergeTarget refuses to merge a ticket into one that this device does not have.
 func requireMergeTarget(c *desk.GuardContext) (*record.Reason, error) {
@@ -92,7 +50,7 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 		refuse := func(message i18n.Text) (*record.Reason, error) {
 			return record.NewReason(NotMergeable, message, nil), nil
 		}
-		switch makesCycle, err := ticket.WouldCreateMergeCycle(r, state.ID, other.ID); {
+		switch makesCycle, err := lineage.WouldCreateMergeCycle(r, state.ID, other.ID); {
 		case err != nil:
 			return nil, err
 		case makesCycle:
@@ -173,5 +131,5 @@ func isReverseMerge(r record.Reader, e *record.Edit) (bool, error) {
 	if m.Op != record.OpSet || m.Field != ticket.FieldMergedInto || len(m.Value) == 0 || m.Value.AsRef() == m.Record {
 		return false, nil
 	}
-	return ticket.WouldCreateMergeCycle(r, m.Record, m.Value.AsRef())
+	return lineage.WouldCreateMergeCycle(r, m.Record, m.Value.AsRef())
 }

@@ -6,9 +6,9 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
 )
@@ -38,7 +38,7 @@ func hasOtherParties(merged []*record.State) bool {
 // WithCurrentPeople returns the former record of a converted ticket with the requester and watchers that the ticket has now, so that
 // somebody who was removed from it is not reached through the merge. It returns any other record unchanged.
 func WithCurrentPeople(s *desk.RecordCache, state *record.State) *record.State {
-	current := conversion.Current(s.Reader(), state)
+	current := lineage.Current(s.Reader(), state, lineage.Conversion)
 	if current == state {
 		return state
 	}
@@ -70,16 +70,9 @@ type MergeTarget struct {
 // MergeTargets returns the ticket that one was merged into, followed by those that the target was merged into or moved to in turn.
 func MergeTargets(s *desk.RecordCache, merged *record.State) (targets []MergeTarget) {
 	var since clock.Stamp
-	for state := merged; len(targets) < maxHops; {
-		next := s.Get(s.Desk().MergedIntoBy(s.Reader(), state))
-		if next != nil {
-			since = max(since, state.Origin(ticket.FieldMergedInto).When())
-		} else if state != merged && sitemove.MovedTo(state) != "" {
-			var err error
-			_, next, err = sitemove.Destination(s.Reader(), state)
-			s.Fail(err)
-		}
-		if state = next; state == nil {
+	for state, steps := merged, lineage.TicketMerge; len(targets) < maxHops; steps |= lineage.Move {
+		since = max(since, state.Origin(ticket.FieldMergedInto).When())
+		if state, _ = lineage.Next(s, state, steps); state == nil { // s keeps the error
 			break
 		}
 		targets = append(targets, MergeTarget{state, since})
@@ -87,21 +80,20 @@ func MergeTargets(s *desk.RecordCache, merged *record.State) (targets []MergeTar
 	return targets
 }
 
-// MergedTickets returns the tickets that were merged into target, including those merged before it moved here from another site. A read
-// error is recorded in s.
+// MergedTickets returns the tickets that were merged into target, oldest first, including those that have yet to follow it from another
+// site. A read error is recorded in s.
 func MergedTickets(s *desk.RecordCache, target *record.State) (merged []*record.State) {
-	for hops := 0; target != nil && hops < maxHops; hops++ {
-		more, err := MergedFrom(s.Desk(), target)
-		s.Fail(err)
-		for _, member := range more {
-			wasCopiedByMove := hops > 0 && conversion.Current(s.Reader(), member).ID == target.ID
-			if member = s.Get(member.ID); member != nil && !wasCopiedByMove {
-				merged = append(merged, WithCurrentPeople(s, member))
-			}
-		}
-		earlier, _ := sitemove.MovedFrom(target)
-		target = s.Get(earlier)
+	if target == nil || !ticket.IsTicket(target.Kind) {
+		return nil
 	}
+	hasLeft := lineage.Continues(s, target, lineage.Move)
+	for _, member := range lineage.Family(s, target, lineage.TicketMerge|lineage.Move)[1:] {
+		isCopied := lineage.Continues(s, lineage.Current(s, member, lineage.Conversion), lineage.Move)
+		if !isCopied || hasLeft && member.Space == target.Space {
+			merged = append(merged, WithCurrentPeople(s, member))
+		}
+	}
+	slices.SortFunc(merged, desk.CompareCreations)
 	return merged
 }
 
@@ -121,20 +113,7 @@ func IsParticipant(state *record.State, person record.ID) bool {
 // maxHops limits the merges and moves that are followed.
 const maxHops = 100
 
-// CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil. The records are loaded
-// into s, which also keeps any read error.
+// CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil. A read error is kept in s.
 func CurrentTicket(s *desk.RecordCache, state *record.State) *record.State {
-	for hops := 0; state != nil && hops < maxHops; hops++ {
-		next := s.Get(s.Desk().MergedInto(state))
-		if sitemove.MovedTo(state) != "" {
-			var err error
-			_, next, err = sitemove.Destination(s.Reader(), state)
-			s.Fail(err)
-		}
-		if next == nil {
-			break
-		}
-		state = next
-	}
-	return state
+	return lineage.Current(s, state, lineage.TicketMerge|lineage.Move)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -22,17 +23,17 @@ func AddMergeInfo(v *site.Services, state *record.State, view *TicketView) error
 	if into := v.Desk.MergedInto(state); into != (record.ID{}) {
 		linked := v.RecordSummary(into)
 		if view.Converted = conversion.IsFormer(state); view.Converted {
-			linked = v.RecordSummary(cmp.Or(conversion.Current(v.Desk.Views(), v.Desk.Records().Get(into)), &record.State{ID: into}).ID)
+			linked = v.RecordSummary(cmp.Or(lineage.Current(v.Desk.Views(), v.Desk.Records().Get(into), lineage.Conversion), &record.State{ID: into}).ID)
 		}
 		view.MergedInto = &linked
 	}
-	merged, err := MergedFrom(v.Desk, state)
+	merged, err := v.Desk.MergedFrom(state)
 	for _, other := range merged {
 		if !conversion.IsFormer(other) {
 			view.Merged = append(view.Merged, mergedTicket(v, other))
 		}
 	}
-	for i, former := range conversion.Former(v.Desk.Views(), state) {
+	for i, former := range lineage.Former(v.Desk.Views(), state) {
 		if i == 0 {
 			view.OriginalFiles = site.DescriptionFiles(former)
 		}

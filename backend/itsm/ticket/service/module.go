@@ -48,7 +48,7 @@ func Module() desk.Module {
 			{Stage: desk.AfterApproval, Derive: carrySLALog},
 			{Stage: desk.AfterImport, Derive: recordImportedBreaches},
 		},
-		Jobs:        []desk.Job{fulfilmentJob(), breachJob()},
+		Jobs:        []desk.Job{fulfilmentJob(), breachJob(), {MayHaveWork: mayReturnMessages, Propose: returnMessages}},
 		Actions:     systemActions(),
 		Facts:       map[string]func(*desk.FactContext, *metrics.Fact) error{ticket.Incident: ticketFact, ticket.Request: ticketFact},
 		IsRedundant: isRedundant,
@@ -69,8 +69,8 @@ func isRedundant(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
 // of major incidents.
 func ticketRules() desk.KindRules {
 	return desk.KindRules{
-		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, MergedInto: mergeTarget,
-		MergeField: ticket.FieldMergedInto, MergedFrom: MergedFrom, Due: NextDue, DefaultRestriction: defaultRestriction,
+		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor,
+		MergeField: ticket.FieldMergedInto, Due: NextDue, DefaultRestriction: defaultRestriction,
 		Together: []string{trait.FieldAssignee, ticket.FieldVisitStart, ticket.FieldVisitEnd},
 	}
 }

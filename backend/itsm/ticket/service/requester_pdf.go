@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -16,7 +16,7 @@ import (
 // withoutOtherRequesters returns a ticket and those merged into it, without the tickets, replies and files that belong to the requesters
 // of others.
 func withoutOtherRequesters(records *desk.RecordCache, target *record.State, merged []*record.State) (own []*record.State) {
-	requester, formers := target.Ref(trait.FieldCaller), conversion.Former(records.Reader(), target)
+	requester, formers := target.Ref(trait.FieldCaller), lineage.Former(records.Reader(), target)
 	own = append(own, target)
 	for _, other := range merged {
 		if requester != (record.ID{}) && other.Ref(trait.FieldCaller) == requester || containsRecord(formers, other.ID) {

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -54,7 +54,7 @@ func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
 	if !d.Kinds().Has(state.Kind, trait.HasSLA) || d.Rulebook().SLATargets == nil || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
-	state = conversion.Whole(r, state)
+	state = lineage.Whole(r, state)
 	events, hasSLA := targetEvents(d, r, state)
 	if !hasSLA {
 		return nil

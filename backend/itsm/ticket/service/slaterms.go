@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/desk"
-	"holdfast/backend/engine/conversion"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
@@ -162,7 +162,7 @@ func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 		return nil
 	}
 	terms := ticket.Terms{}
-	past, teamSince := ticket.PastTerms(conversion.Whole(r, before))
+	past, teamSince := ticket.PastTerms(lineage.Whole(r, before))
 	var derived []record.Pair
 	for i := range consequences {
 		if m := &consequences[i]; m.Record == state.ID && m.Op == record.OpSet {

@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
@@ -93,7 +93,7 @@ func findMessage(state *record.State, item string) (*splitMessage, error) {
 // counts alike, so two people who split a message offline do not make two tickets.
 func splitID(records *desk.RecordCache, message record.ID, kind, title string) record.ID {
 	for n := 0; ; n++ {
-		id := desk.SplitID(message, n)
+		id := lineage.SplitID(message, n)
 		if made := records.Get(id); made == nil || made.Kind == kind && made.Text(trait.FieldTitle) == title && !made.Archived {
 			return id
 		}
@@ -112,7 +112,7 @@ func splitCreation(records *desk.RecordCache, actor desk.Actor, holder *record.S
 	if m.Value.AsNamed()[trait.ItemMailed].AsFlag() || len(c.Fields[ticket.FieldChannel]) == 0 {
 		c.Fields[ticket.FieldChannel] = record.Text("email")
 	}
-	party := conversion.Current(records.Reader(), records.Get(cmp.Or(append(ticket.AudienceOf(holder.ID, m.Item), holder.ID)...)))
+	party := lineage.Current(records.Reader(), records.Get(cmp.Or(append(ticket.AudienceOf(holder.ID, m.Item), holder.ID)...)), lineage.Conversion)
 	switch {
 	case m.isNote, party == nil:
 		c.Fields[trait.FieldCaller] = record.Ref(actor.Person)
@@ -147,7 +147,7 @@ func splitDrafts(d *desk.Desk, actor desk.Actor, holder *record.State, m *splitM
 	note := draft
 	note.IsEffect, note.Blobs = true, attachment.Blobs(files)
 	note.Mutations = append(files, record.Mutation{
-		Op: record.OpAppend, Record: c.ID, Field: trait.FieldNotes, Item: desk.CopiedEntryID(c.ID, m.ID), By: m.Author,
+		Op: record.OpAppend, Record: c.ID, Field: trait.FieldNotes, Item: lineage.CopiedEntryID(c.ID, m.ID), By: m.Author,
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text), entryfile.ItemFiles: entryfile.List(ids)}),
 	})
 	return []record.Draft{draft, note}, nil
@@ -156,13 +156,13 @@ func splitDrafts(d *desk.Desk, actor desk.Actor, holder *record.State, m *splitM
 // copyFiles returns the mutations that attach the files of a message to a new ticket, their ids there, and the text that embeds those.
 func copyFiles(d *desk.Desk, holder *record.State, m *splitMessage, to record.ID) (text string, ids []record.ID, files []record.Mutation) {
 	text = m.text
-	for _, owner := range conversion.Records(d.Views(), holder) {
+	for _, owner := range lineage.WithFormer(d.Views(), holder) {
 		entry := m.ID
 		if entry == holder.ID { // a conversion leaves the description's files on the former record
 			entry = owner.ID
 		}
 		for _, file := range entryfile.Of(owner).Files(entry) {
-			id := desk.CopiedEntryID(to, file.ID)
+			id := lineage.CopiedEntryID(to, file.ID)
 			text, ids = strings.ReplaceAll(text, attachment.Path(owner.ID, file.ID), attachment.Path(to, id)), append(ids, id)
 			files = append(files, record.Mutation{Op: record.OpAppend, Record: to, Field: attachment.Field, Item: id, Value: file.Value()})
 		}

@@ -296,7 +296,7 @@ func loadAllVisits(v *site.Services, state *record.State) ([]visit.Report, map[r
 	if err != nil {
 		return nil, nil, err
 	}
-	merged, err := MergedFrom(v.Desk, state)
+	merged, err := v.Desk.MergedFrom(state)
 	if err != nil {
 		return nil, nil, err
 	}

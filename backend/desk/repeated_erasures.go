@@ -1,0 +1,186 @@
+package desk
+
+import (
+	"bytes"
+	"slices"
+
+	"holdfast/backend/desk/lineage"
+	"holdfast/backend/engine/conversion"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/succession"
+	"holdfast/backend/engine/trait"
+)
+
+// reachesAll in the From of an erasure extends it to splits and merged records. Without it, it may only clear out an expired record,
+// whose content is still needed there.
+const reachesAll = "all"
+
+// erasedElsewhere replaces the reason for an erasure, which the readers of another record may not know.
+func erasedElsewhere(via lineage.Copy, erased *record.State) string {
+	switch isAcrossSites := via.Step == lineage.Move && via.Holder.Space.Site() != erased.Space.Site(); {
+	case isAcrossSites && via.IsOriginal:
+		return "This was erased at the site to which the record was moved."
+	case isAcrossSites:
+		return "This was erased at the site from which the record was moved."
+	case via.Step == lineage.Split:
+		return "This was erased on another ticket that had the same message."
+	}
+	return "This repeated content that was erased elsewhere."
+}
+
+// committedErasure is an erasure in a record's history. Its mutation has its time in On.
+type committedErasure struct {
+	record.Mutation
+	isByPerson bool // or repeats another erasure; the system also clears out old records, whose work may continue elsewhere
+}
+
+// mayShareErased reports whether a record has copied content, or erased content that a split may have copied.
+func mayShareErased(d *Desk, state *record.State) bool {
+	for name, field := range state.Fields {
+		isErased := func(item record.Item) bool { return bytes.Contains(item.Value, []byte(record.Removed)) }
+		if slices.Contains(lineageFields, name) || state.Shown(name).Equal(erasedText) || slices.ContainsFunc(field.Items, isErased) {
+			return true
+		}
+	}
+	return len(d.RulesOf(state.Kind).Drafts) > 0
+}
+
+var lineageFields = []string{
+	conversion.FieldFrom, conversion.FieldConverted, sitemove.FieldMovedFrom, sitemove.FieldMovedTo, trait.FieldSplitFrom,
+	succession.FieldDuplicates, succession.FieldCarried,
+}
+
+// repeatErasures proposes to repeat a record's erasures in the places that are one step away, and those of such places in the record.
+// Either may be committed last. Committing one queues its record, which takes it a step further.
+func repeatErasures(c *JobContext) (drafts []record.Draft, _ error) {
+	if c.Desk.spaces == nil || !mayShareErased(c.Desk, c.State) {
+		return nil, nil
+	}
+	records := c.Desk.RecordsFrom(c.Reader)
+	for _, source := range lineage.Sources(records, c.State) {
+		for _, erasure := range erasuresOf(records, source) {
+			erased := lineage.Place{Holder: source, Field: erasure.Field, Item: erasure.Item}
+			copies := lineage.CopiesOf(records, erased)
+			if draft := c.Desk.RulesOf(source.Kind).Drafts[erased.Field]; draft != "" {
+				copies = append(copies, lineage.Copy{Place: lineage.Place{Holder: source, Field: draft}, Step: lineage.Draft})
+			}
+			for _, via := range copies {
+				if source.ID != c.State.ID && via.Holder.ID != c.State.ID {
+					continue
+				}
+				m, isDue := erasure.repeatedIn(records, erased, via)
+				if isDue && !slices.ContainsFunc(drafts, func(draft record.Draft) bool { return erasesTheSame(&draft.Mutations[0], &m) }) {
+					drafts = append(drafts, SystemDraft(via.Holder.Space, record.ActionRedact, []record.Mutation{m}))
+				}
+			}
+		}
+	}
+	return drafts, records.Err()
+}
+
+func erasesTheSame(a, b *record.Mutation) bool {
+	return a.Record == b.Record && a.Field == b.Field && a.Item == b.Item
+}
+
+// historyOf returns a record's history. Without it nothing is proposed, and the next change tries again.
+func historyOf(records *RecordCache, state *record.State) []record.Change {
+	type key record.ID
+	return Memoise(records, key(state.ID), func() []record.Change {
+		rows, isRead := records.desk.History(state.ID)
+		if !isRead && records.desk.history != nil {
+			records.Fail(errNoHistory)
+		}
+		return rows
+	})
+}
+
+// erasuresOf returns the committed erasures of a record's content.
+func erasuresOf(records *RecordCache, state *record.State) (erasures []committedErasure) {
+	for _, row := range historyOf(records, state) {
+		if row.Action != record.ActionRedact || row.Commit == 0 || row.Field == "" || sitemove.IsMoveField(row.Field) ||
+			row.Field == succession.Field {
+			continue
+		}
+		erasure := committedErasure{record.Mutation{Op: record.OpRedactSparing, Field: row.Field}, row.Author != record.ID{}}
+		edit, err := records.desk.spaces.Edit(row.Edit)
+		records.Fail(err)
+		if edit != nil && len(edit.Mutations) == 1 && !edit.IsVacating() {
+			erasure.Mutation, erasure.isByPerson = edit.Mutations[0], erasure.isByPerson || edit.Mutations[0].On != 0
+		} else if edit != nil || !erasure.isByPerson {
+			continue
+		}
+		erasure.On = row.At
+		list := state.Fields[row.Field]
+		if list.Rule != record.RuleList || erasure.Item != (record.ID{}) {
+			erasures = append(erasures, erasure)
+			continue
+		}
+		for _, item := range list.Items { // the edit that named the entry has left the log
+			if erasure.Item = item.ID; item.Value.IsErased() {
+				erasures = append(erasures, erasure)
+			}
+		}
+	}
+	return erasures
+}
+
+// repeatedIn returns an erasure of one place as it applies to another, and whether it is due. It is dated like its original, by which it
+// is recognised as done.
+func (e *committedErasure) repeatedIn(records *RecordCache, erased lineage.Place, via lineage.Copy) (record.Mutation, bool) {
+	m := record.Mutation{
+		Op: e.Op, Record: via.Holder.ID, Field: via.Field, Item: via.Item, From: e.From, On: e.On,
+		Value: record.Text(erasedElsewhere(via, erased.Holder)),
+	}
+	if via.Holder.IsInTransit() || via.Item != (record.ID{}) && !via.HasContent() || !e.spreads(records, erased, via) {
+		return m, false
+	}
+	rows := historyOf(records, via.Holder)
+	if slices.ContainsFunc(rows, func(row record.Change) bool { // the row of a parked edit names no field
+		isOfField := row.Field == m.Field && m.Item == record.ID{}
+		return row.Action == record.ActionRedact && (row.At == m.On && (row.Field == "" || isOfField) || isOfField && row.Commit == 0)
+	}) {
+		return m, false
+	}
+	switch {
+	case via.Item != record.ID{}:
+		m.Value = record.Named(map[string]record.Value{record.EntryText: m.Value})
+	case erased.Item != record.ID{}: // a split has made a description of the message
+		erased.Field = "" // so that none of its holder's values counts as intact
+		fallthrough
+	default:
+		past := lineage.Past{Place: erased, History: historyOf(records, erased.Holder)}
+		m.Op = lineage.RepeatedErasure(past, lineage.Past{Place: via.Place, History: rows}, via)
+	}
+	field := via.Holder.Fields[m.Field]
+	return m, m.Op != "" && field.Redactable(&m)
+}
+
+// spreads reports whether an erasure concerns a place at all. A copy that was made without knowledge of it is always concerned.
+func (e *committedErasure) spreads(records *RecordCache, erased lineage.Place, via lineage.Copy) bool {
+	switch {
+	case via.Step&(lineage.Split|lineage.RecordMerge) == 0:
+		return e.isByPerson || via.IsOriginal
+	case e.From == reachesAll:
+		return true
+	case via.IsOriginal, via.Step == lineage.Split && via.Holder.Created.On != 0:
+		return false
+	}
+	return slices.ContainsFunc(lineage.CopyingEdits(erased.Holder, via.Holder, via.Step), func(edit record.EditID) bool {
+		arrived, err := records.desk.spaces.DecidedAt(edit)
+		records.Fail(err)
+		return e.On <= arrived
+	})
+}
+
+// isErasureRepeated reports whether another proposal has already repeated the same erasure.
+func isErasureRepeated(c *ProposalContext) (bool, error) {
+	m := &c.Edit.Mutations[0]
+	if m.On == 0 || c.State == nil {
+		return false, nil
+	}
+	if m.Item != (record.ID{}) {
+		return !lineage.Place{Holder: c.State, Field: m.Field, Item: m.Item}.HasContent(), nil
+	}
+	return c.State.Origin(m.Field).On == m.On && !lineage.Place{Holder: c.State, Field: m.Field}.HasContent(), nil
+}
