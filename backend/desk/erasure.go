@@ -107,12 +107,12 @@ func (d *Desk) PlanErasure(actor Actor, id record.ID, r ErasureRequest) ([]recor
 // placesToErase returns the content of a request and those of its copies that the same people can read, so that they vanish at once. The
 // leader finds all others, except a duplicate's value that merely equals the survivor's.
 func placesToErase(records *RecordCache, state *record.State, r ErasureRequest) []lineage.Place {
-	named, steps := lineage.Place{Holder: state, Field: r.Field, Item: r.Item}, lineage.Same
+	named, steps := lineage.Place{Holder: state, Field: r.Field, Item: r.Item}, lineage.Conversion|lineage.Entry
 	if r.reachesAll() {
 		steps |= lineage.Split
 	}
 	places := slices.DeleteFunc(lineage.Reach(records, named, steps), func(p lineage.Place) bool {
-		return !p.HasContent() || sitemove.MovedTo(p.Holder) != "" ||
+		return !p.HasContent() || sitemove.MovedTo(p.Holder)+sitemove.MovedTo(state) != "" ||
 			p.Holder.Destination() != state.Destination() && !slices.Contains(records.Duplicates(state), p.Holder)
 	})
 	field := state.Fields[r.Field]

@@ -116,7 +116,8 @@ func isUncontested(records *RecordCache, old *record.State, e *record.Edit) bool
 			func(reply record.Item) bool {
 				return reply.When() > left.When() && reply.Value.AsNamed()[trait.ItemExternal].AsFlag()
 			})
-		return !isAsSeen && !isOwn || m.Op == record.OpTransition && isAnswered
+		// A phone is told at once that its decision waits, and its node can apply it.
+return !isAsSeen && !isOwn || e.ID.HoldsClientActions() || m.Op == record.OpTransition && isAnswered
 	})
 }
 

@@ -18,7 +18,7 @@ const reachesAll = "all"
 
 // erasedElsewhere replaces the reason for an erasure, which the readers of another record may not know.
 func erasedElsewhere(via lineage.Copy, erased *record.State) string {
-	switch isAcrossSites := via.Step == lineage.Move && via.Holder.Space.Site() != erased.Space.Site(); {
+	switch isAcrossSites := via.Step&(lineage.Move|lineage.Entry) != 0 && via.Holder.Space.Site() != erased.Space.Site(); {
 	case isAcrossSites && via.IsOriginal:
 		return "This was erased at the site to which the record was moved."
 	case isAcrossSites:

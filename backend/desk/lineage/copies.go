@@ -48,10 +48,10 @@ func CopiesOf(r record.Reader, p Place) (copies []Copy) {
 			next, _ := Next(r, p.Holder, step)
 			add(next, step, false)
 		}
-	} else { // an entry keeps its id, and a move takes along those of former records and duplicates
+	} else { // a move takes along the entries of former records and duplicates
 		earlier := Family(r, p.Holder, Same|RecordMerge)
 		for _, holder := range sharingEntries(r, p.Holder) {
-			add(holder, Move, contains(earlier, holder))
+			add(holder, Entry, contains(earlier, holder))
 		}
 	}
 	for _, shared := range sharedByRecord(r, p.Holder) {

@@ -16,7 +16,7 @@ import (
 // Step is a set of the ways in which a record or its content continues in another place.
 type Step uint8
 
-// The steps. A split and a draft copy content, but end no record.
+// The steps. The last three copy content, but end no record.
 const (
 	Conversion Step = 1 << iota
 	Move
@@ -24,6 +24,7 @@ const (
 	RecordMerge // the duplicate is archived, and passes on its values and references
 	Split
 	Draft
+	Entry // a list entry keeps its id wherever it is copied
 
 	// Same holds the steps after which a record has only another id.
 	Same = Conversion | Move

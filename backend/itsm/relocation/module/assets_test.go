@@ -174,12 +174,12 @@ func TestInventoriesAndLateEditsFindAMovedAsset(t *testing.T) {
 	ana.WaitForText(t, "/records/"+here, "The hinge is loose")
 	waittest.True(t, "conflicting order numbers", func() bool { return len(ana.Record(t, here).Fields["order_number"].Values) == 2 })
 	assertAssetCount(t, ana, 1)
-	review := apptest.Get[struct{ Conflicts, Parked []struct{ Edit string } }](t, ana, "/conflicts")
-	if len(review.Conflicts) != 1 || len(review.Parked) != 1 {
-		t.Fatalf("the order number and the status should await review: %s", ana.Body(t, "/conflicts"))
-	}
-	apptest.Post[any](t, ana, "/conflicts/settle", fields{"items": []fields{{"edit": review.Parked[0].Edit, "choice": "apply"}}})
 	ana.WaitForStatus(t, here, "ordered")
+	ana.Settle(t)
+	review := apptest.Get[struct{ Conflicts, Parked []struct{ Edit string } }](t, ana, "/conflicts")
+	if len(review.Conflicts) != 1 || len(review.Parked) != 0 {
+		t.Errorf("only the order number should await review: %s", ana.Body(t, "/conflicts"))
+	}
 	assertAssetCount(t, ana, 1)
 }
 

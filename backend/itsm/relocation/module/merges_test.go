@@ -36,8 +36,10 @@ func erase(t *testing.T, p *apptest.App, id string, request desk.ErasureRequest)
 
 func waitUntilErased(t *testing.T, p *apptest.App, id, text string) {
 	t.Helper()
-	waittest.True(t, text+" to be erased", func() bool {
-		return !strings.Contains(p.Body(t, "/records/"+id)+p.Body(t, "/records/"+id+"/history"), text)
+	waittest.For(t, text+" to be erased", func() (string, bool) {
+		shown := p.Body(t, "/records/"+id) + p.Body(t, "/records/"+id+"/history")
+		at := strings.Index(shown, text)
+		return shown[max(0, at-300):min(len(shown), at+100)], at < 0
 	})
 }
 
