@@ -193,7 +193,8 @@ func (c *RecordCache) mayPassAlongChain(duplicate, survivor *record.State, draft
 // author did not replace, the two become a sync conflict.
 func repeatedOn(survivor, duplicate *record.State, field *record.Definition, row *record.Change) []record.Mutation {
 	own := survivor.Shown(field.Name)
-	m := replacement(survivor, field, row.To)
+	m, held := replacement(survivor, field, row.To), survivor.Fields[field.Name].Values
+	replaced := slices.IndexFunc(held, func(h record.Held) bool { return h.Value.Equal(row.From) })
 	switch {
 	case isAddressField(survivor.Kind, field.Name):
 		return formerAddresses(duplicate, survivor, nil)
@@ -205,6 +206,8 @@ func repeatedOn(survivor, duplicate *record.State, field *record.Definition, row
 		m = removal(survivor, field.Name, row.From)
 	case field.Rule == record.RuleSet, own.Equal(row.To):
 		return nil
+	case replaced >= 0 && isInConflict(survivor, field.Name): // the other values stay in conflict with it
+		m.Seen, m.Base = append(held[replaced].Seen(), survivor.SeenIn(record.FieldArchived)...), row.From
 	case len(own) == 0, own.Equal(row.From):
 	case field.Rule == record.RuleState, field.Hidden, field.Routine, len(row.To) == 0, row.Author == record.ID{}:
 		return nil

@@ -65,7 +65,7 @@ func seenAfterMove(old, here *record.State, m *record.Mutation) []record.EditID 
 // and their later edits stay parked for review.
 func LateEditDrafts(d *Desk, old *record.State) ([]record.Draft, error) {
 	here, err := lineage.Follow(d.Views(), old, lineage.Move)
-	if err != nil || here == old || d.spaces == nil {
+	if err != nil || here == old || d.spaces == nil || len(d.tentative(old.ID)) > 0 { // a later edit may erase what this one wrote
 		return nil, err
 	}
 	var late []*record.Edit
@@ -117,7 +117,7 @@ func isUncontested(records *RecordCache, old *record.State, e *record.Edit) bool
 				return reply.When() > left.When() && reply.Value.AsNamed()[trait.ItemExternal].AsFlag()
 			})
 		// A phone is told at once that its decision waits, and its node can apply it.
-return !isAsSeen && !isOwn || e.ID.HoldsClientActions() || m.Op == record.OpTransition && isAnswered
+		return !isAsSeen && !isOwn || e.ID.HoldsClientActions() || m.Op == record.OpTransition && isAnswered
 	})
 }
 

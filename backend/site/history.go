@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -61,18 +62,21 @@ type History struct {
 	Changes []HistoryEntry `json:"changes"`
 }
 
-// RecordHistory returns who changed which field of a record, when and on which device, newest last.
+// RecordHistory returns who changed which field of a record, when and on which device, newest last. That of a converted ticket begins
+// with its former records.
 func RecordHistory(ctx context.Context, r *ReadContext, state *record.State) (History, error) {
-	changes, err := r.Store.History(ctx, state.ID)
-	if err != nil {
-		return History{}, err
-	}
-	history, records := History{Changes: make([]HistoryEntry, 0, len(changes))}, r.Desk.Records()
-	for i := range changes {
-		if isShownInHistory(r.Services, state.Kind, &changes[i]) {
-			entry := BuildHistoryEntry(r.Services, state.Kind, &changes[i])
-			showUndoOfImport(records, state.ID, &changes[i], &entry)
-			history.Changes = append(history.Changes, entry)
+	history, records := History{Changes: []HistoryEntry{}}, r.Desk.Records()
+	for _, one := range lineage.WithFormer(records, state) {
+		changes, err := r.Store.History(ctx, one.ID)
+		if err != nil {
+			return History{}, err
+		}
+		for i := range changes {
+			if isShownInHistory(r.Services, one.Kind, &changes[i]) {
+				entry := BuildHistoryEntry(r.Services, one.Kind, &changes[i])
+				showUndoOfImport(records, one.ID, &changes[i], &entry)
+				history.Changes = append(history.Changes, entry)
+			}
 		}
 	}
 	if !r.Desk.RulesOf(state.Kind).IsTicket {
