@@ -1,0 +1,269 @@
+package lineagetest
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+)
+
+const (
+	// sequencesPerOffice keeps the lists and the leader's jobs short in a long run.
+	sequencesPerOffice = 60
+	// patience is how long a violation must last.
+	patience = 3 * time.Second
+)
+
+var (
+	survey = flag.Bool("survey", false, "go on after a violation, and report each kind of violation once")
+	shrink = flag.Bool("shrink", true, "leave out the steps that a violation does not need")
+	replay = flag.String("sequence", "", "the only fixed sequences to run, as a failure prints them, separated by semicolons")
+)
+
+// TestMain fixes the seed and the number of sequences. Rapid's flags override them.
+func TestMain(m *testing.M) {
+	for name, value := range map[string]string{"rapid.seed": "1", "rapid.checks": "30"} {
+		if err := flag.Set(name, value); err != nil {
+			panic(err)
+		}
+	}
+	m.Run()
+}
+
+var subjectNames = []string{"a", "b", "c"}
+
+// nextSubject returns the subject into which one is merged.
+func nextSubject(name string) string { return subjectNames[slices.Index(subjectNames, name)+1] }
+
+type step struct {
+	by, verb, on string
+	round        int
+}
+
+func (s step) String() string { return s.by + " " + s.verb + " " + s.on }
+
+// sequence is written as "incident: Ana notes a | Ben converts a, Ana edits a". Everybody syncs after each round, at the bars.
+type sequence struct {
+	kind   string
+	rounds [][]step
+}
+
+func parse(text string) (s sequence) {
+	s.kind, text, _ = strings.Cut(strings.TrimSpace(text), ":")
+	for round, steps := range strings.Split(text, "|") {
+		s.rounds = append(s.rounds, nil)
+		for words := range slices.Chunk(strings.Fields(strings.ReplaceAll(steps, ",", " ")), 3) {
+			s.rounds[round] = append(s.rounds[round], step{words[0], words[1], words[2], round})
+		}
+	}
+	return s
+}
+
+func (s sequence) String() string {
+	var rounds []string
+	for _, round := range s.rounds {
+		var steps []string
+		for _, step := range round {
+			steps = append(steps, step.String())
+		}
+		rounds = append(rounds, strings.Join(steps, ", "))
+	}
+	return s.kind + ": " + strings.Join(rounds, " | ")
+}
+
+// subjectNames returns as many subjects as the steps need.
+func (s sequence) subjectNames() []string {
+	last := "a"
+	for _, step := range slices.Concat(s.rounds...) {
+		if last = max(last, step.on); step.verb == "merges" {
+			last = max(last, nextSubject(step.on))
+		}
+	}
+	return subjectNames[:slices.Index(subjectNames, last)+1]
+}
+
+// verbsFor returns the operations or the other verbs that apply to a kind of subject.
+func verbsFor(kindName string, areOperations bool) []string {
+	kind, _ := registry.Kind(specs[kindName].kind)
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(verbs)), func(name string) bool {
+		return verbs[name].isOperation != areOperations || !verbs[name].applies(kind) || name == "unmerges" ||
+			name == "approves" && kindName != "order"
+	})
+}
+
+// pick draws evenly, whereas rapid.SampledFrom prefers the first values.
+func pick[T any](r *rapid.T, values ...T) T { return rapid.Permutation(values).Draw(r, "order")[0] }
+
+func drawSequence(r *rapid.T) sequence {
+	kind := pick(r, append(slices.Sorted(maps.Keys(specs)), "incident", "incident", "incident", "request", "asset", "asset", "asset")...)
+	operations := []step{{verb: pick(r, verbsFor(kind, true)...), on: "a"}}
+	if pick(r, true, false) {
+		next := step{verb: pick(r, verbsFor(kind, true)...), on: "a"}
+		if operations[0].verb == "merges" {
+			next.on = "b"
+		} else if next.verb == "merges" {
+			operations[0].on = pick(r, "a", "b")
+		}
+		operations = append(operations, next)
+	}
+	if at := slices.IndexFunc(operations, func(s step) bool { return s.verb == "merges" }); at >= 0 && pick(r, true, false) {
+		if last := operations[len(operations)-1]; last.verb == "merges" {
+			operations = append(operations, step{on: last.on}) // a round of work before the undo
+			at = len(operations) - 2
+		}
+		operations = append(operations, step{verb: "unmerges", on: operations[at].on})
+	}
+	subjects := sequence{rounds: [][]step{operations}}.subjectNames()
+	work := func(by string, counts ...int) (steps []step) {
+		for range pick(r, counts...) {
+			verb := pick(r, verbsFor(kind, false)...)
+			if by == "Ben" && (verb == "hears" || verb == "approves") { // they need no laptop
+				verb = "edits"
+			}
+			steps = append(steps, step{by: by, verb: verb, on: pick(r, subjects...)})
+		}
+		return steps
+	}
+	s := sequence{kind, [][]step{work("Ana", 2, 3, 4, 5)}}
+	for _, operation := range operations {
+		people := rapid.Permutation([]string{"Ana", "Ben"}).Draw(r, "operator and colleague")
+		own := work(people[0], 0, 0, 1)
+		if operation.by = people[0]; operation.verb != "" {
+			own = slices.Insert(own, pick(r, 0, len(own)), operation)
+		}
+		other := work(people[1], 0, 1, 1, 2)
+		s.rounds = append(s.rounds, slices.Insert(other, pick(r, 0, len(other)), own...))
+	}
+	return parse(s.String()) // which numbers the rounds
+}
+
+func TestARecordStaysItselfInRandomSequences(t *testing.T) {
+	var sequences []sequence
+	rapid.Check(t, func(r *rapid.T) { sequences = append(sequences, drawSequence(r)) })
+	steps, refused := 0, 0
+	runAll(t, sequences, func(x *trial) {
+		steps, refused = steps+len(x.done)+len(x.refusals), refused+len(x.refusals)
+	})
+	if t.Logf("%d of %d steps were refused", refused, steps); refused > steps/4 && steps > 100 {
+		t.Error("too few steps were possible to prove anything")
+	}
+}
+
+// fixedSequences are combinations that the default seed does not produce.
+var fixedSequences = []string{
+	"incident: | Ana edits a, Ana retitles a, Ana changes-requester a, Ben converts a, Ben edits a",
+	"incident: | Ana retitles a, Ana changes-requester a, Ben converts a, Ben retitles a, Ben changes-requester a",
+	"incident: | Ben erases-text a, Ana moves a",
+	"person: | Ana erases-value a, Ben merges a",
+	"person: | Ben erases-value a, Ana merges a",
+	"incident: | Ben erases-text a, Ana converts a",
+	"incident: Ana notes a | Ben erases-entry a, Ana moves a",
+	"incident: Ana replies a | Ben erases-entry a, Ana splits a",
+	"article: | Ben erases-text a, Ana drafts a",
+	"article: | Ben drafts a, Ana erases-text a",
+	"order: | Ana merges a | Ana approves b",
+	"incident: | Ana merges a | Ana hears a, Ana replies a, Ana hears a | Ana unmerges a",
+	"asset: Ana lends a | Ana merges a",
+	"asset: Ana lends a, Ana lends b | Ana merges a",
+	"incident: Ana hears a, Ana links-child b | Ana merges a | Ana moves b",
+	"asset: Ana checks-out a | Ana moves a",
+	"asset: | Ben checks-out a, Ana moves a",
+}
+
+func TestARecordStaysItselfInFixedSequences(t *testing.T) {
+	var sequences []sequence
+	for text := range strings.SplitSeq(cmp.Or(*replay, strings.Join(slices.Concat(fixedSequences, plainSequences()), ";")), ";") {
+		sequences = append(sequences, parse(text))
+	}
+	runAll(t, sequences, func(x *trial) {
+		for _, refusal := range x.refusals {
+			isExclusive := x.sequence.kind == "order" || strings.Contains(x.sequence.String(), "lends b")
+			if !isExclusive || !strings.HasPrefix(refusal, "Ana merges") {
+				t.Errorf("%v\nrefused: %s", x.sequence, refusal)
+			}
+		}
+	})
+}
+
+// plainSequences apply every operation online to a record of every kind, with all the content and dependants that it can have.
+func plainSequences() (texts []string) {
+	for _, kind := range slices.Sorted(maps.Keys(specs)) {
+		text := kind + ":"
+		for _, verb := range verbsFor(kind, false) {
+			if !strings.HasPrefix(verb, "erases") && !slices.Contains([]string{"changes-requester", "checks-out", "holds"}, verb) {
+				text += " Ana " + verb + " a,"
+			}
+		}
+		for _, operation := range verbsFor(kind, true) {
+			if operation == "merges" && kind != "order" {
+				texts = append(texts, text+"| Ana merges a | Ana unmerges a")
+			} else if operation != "merges" && kind != "request" {
+				texts = append(texts, text+"| Ana "+operation+" a")
+			}
+		}
+	}
+	return texts
+}
+
+func TestEveryKindWithAnOperationIsGenerated(t *testing.T) {
+	for _, kind := range registry {
+		for name, v := range verbs {
+			if v.isOperation && v.applies(&kind) && specs[kind.Name].kind == "" {
+				t.Errorf("somebody %s a record of the kind %s, which has no entry in specs", name, kind.Name)
+			}
+		}
+	}
+}
+
+// runAll stops at the first sequence with a violation, unless it is a survey.
+func runAll(t *testing.T, sequences []sequence, inspect func(*trial)) {
+	reported := map[string]bool{}
+	for len(sequences) > 0 && (*survey || len(reported) == 0) {
+		if t.Run("office", func(t *testing.T) {
+			o := newOffice(t)
+			for len(sequences) > 0 && o.trials < sequencesPerOffice && (*survey || len(reported) == 0) {
+				s := sequences[0]
+				sequences = sequences[1:]
+				x := o.run(s, map[bool]time.Duration{false: patience}[*survey])
+				inspect(x)
+				for _, v := range x.violations {
+					if !reported[v.summary] {
+						reported[v.summary] = true
+						t.Error(x.report(v.summary))
+					}
+				}
+			}
+		}) || *survey {
+			continue
+		}
+		return
+	}
+}
+
+// report describes a violation with the shortest sequence that leaving out single steps can reach.
+func (x *trial) report(summary string) string {
+	isSame := func(v violation) bool { return v.summary == summary }
+	for round := len(x.rounds) - 1; round >= 0 && *shrink; round-- {
+		for at := len(x.rounds[round]) - 1; at >= 0; at-- {
+			shorter := parse(x.sequence.String())
+			shorter.rounds[round] = slices.Delete(shorter.rounds[round], at, at+1)
+			if candidate := x.run(shorter, 0); slices.ContainsFunc(candidate.violations, isSame) {
+				x = candidate
+			}
+		}
+	}
+	var details []string
+	for _, v := range x.violations {
+		if isSame(v) {
+			details = append(details, v.detail)
+		}
+	}
+	slices.Sort(details)
+	return fmt.Sprintf("%s\n-sequence '%v'\n%s", summary, x.sequence, strings.Join(slices.Compact(details), "; "))
+}
