@@ -29,7 +29,8 @@ func (x *trial) violate(problem, format string, values ...any) {
 	if ticket.IsTicket(kind) {
 		kind = "ticket"
 	}
-	x.violations = append(x.violations, violation{fmt.Sprintf("%s, %s: %s", kind, operation, problem), fmt.Sprintf(format, values...), x.round})
+	summary := fmt.Sprintf("%s, %s: %s", kind, operation, problem)
+	x.violations = append(x.violations, violation{summary, fmt.Sprintf(format, values...), x.round})
 }
 
 func (f fact) String() string { return fmt.Sprintf("%s of %s: %s", f.place, f.of.label, f.shows.label) }
@@ -47,6 +48,7 @@ func (f fact) topic() string {
 }
 
 func (x *trial) check(r *reader, after view) {
+	x.undoAppliesOrWaits(r)
 	x.nothingIsMissing(r, after)
 	x.undoSeparates(r, after)
 	x.workIsKept(r, after)
@@ -98,13 +100,25 @@ func (x *trial) nothingIsMissing(r *reader, after view) {
 		}
 	}
 	for f := range x.before {
-		if !isUndo || f.place == portal && f.shows.field == "replies" {
+		wasWrittenMeanwhile := f.shows.round > x.lastMerge.round && (f.shows.label == "reply" || f.shows.on == f.of)
+		if !isUndo || f.place == portal && f.shows.field == "replies" && wasWrittenMeanwhile {
 			require(f)
 		}
 	}
 	for f := range x.beforeMerge {
 		if isUndo {
 			require(f)
+		}
+	}
+}
+
+// undoAppliesOrWaits forgets an undo that waits on a card, so that the records are judged as merged.
+func (x *trial) undoAppliesOrWaits(r *reader) {
+	if duplicate := x.subjects[x.lastMerge.on]; x.didInRound("unmerges") && x.survivor(r, duplicate) != duplicate {
+		if slices.ContainsFunc(r.cards(), card.keepsWork) {
+			x.done = slices.DeleteFunc(x.done, func(s step) bool { return s.verb == "unmerges" })
+		} else {
+			x.violate("the undo has no effect", "on %s", duplicate.label)
 		}
 	}
 }
@@ -116,13 +130,8 @@ func (x *trial) undoSeparates(r *reader, after view) {
 	if !x.didInRound("unmerges") || operations[len(operations)-2].verb != "merges" {
 		return
 	}
-	merge := operations[len(operations)-2]
-	if x.survivor(r, x.subjects[merge.on]) != x.subjects[merge.on] {
-		x.violate("the undo has no effect", "%v", r.cards())
-		return
-	}
 	for f := range after {
-		isOld := f.of.round < merge.round && f.shows.round < merge.round
+		isOld := max(f.of.round, f.shows.round) < x.lastMerge.round
 		namesMerge := f.place == history || f.of.on == nil && (f.shows.on == nil || f.shows.label == "title")
 		if isOld && !namesMerge && !x.beforeMerge[f] {
 			x.violate("left behind: "+f.topic(), "%v", f)
@@ -130,11 +139,16 @@ func (x *trial) undoSeparates(r *reader, after view) {
 	}
 }
 
-// workIsKept requires this round's work on its record, or on a card that can apply it. Whatever a requester wrote stays on their ticket.
+// workIsKept requires this round's work on its record, or on a card that can apply it. After an undo, the work since the merge is on either
+// record, and whatever a requester wrote is on their own.
 func (x *trial) workIsKept(r *reader, after view) {
+	since := x.round
+	if x.didInRound("unmerges") {
+		since = x.lastMerge.round
+	}
 	for _, m := range x.marks {
-		isDue := m.round == x.round || m.label == "requester's message" && x.didInRound("unmerges")
-		if m.on == nil || !isDue || m.isReplaced || m.isErased || x.givesWay(r, m) || isOnRecord(after, m) {
+		mayBeGone := m.on == nil || m.isReplaced || m.isErased || x.givesWay(r, m) || x.crossesErasure(m)
+		if m.round < since || mayBeGone || x.isOnRecord(after, m) {
 			continue
 		}
 		cards := slices.DeleteFunc(r.cards(), func(c card) bool { return !r.shows(c.page, m) })
@@ -146,9 +160,20 @@ func (x *trial) workIsKept(r *reader, after view) {
 	}
 }
 
-func isOnRecord(after view, m *mark) bool {
+// crossesErasure reports whether a word may go with its field even without an operation. Only a paragraph that arrives after the erasure is
+// offered back.
+func (x *trial) crossesErasure(m *mark) bool {
+	return slices.ContainsFunc(x.done, func(s step) bool {
+		erases := m.label == "value" && s.verb == "erases-value" || m.label == "paragraph" && s.verb == "erases-text" && s.by == "Ben"
+		return erases && s.round == m.round
+	})
+}
+
+func (x *trial) isOnRecord(after view, m *mark) bool {
+	isOnEither := x.didInRound("unmerges") && m.label != "requester's message"
 	for f := range after {
-		if f.of == m.on && f.shows == m && f.place != portal && (f.place != history || m.label == "vote") {
+		isPlace := f.place != portal && (f.place != history || m.label == "vote")
+		if f.shows == m && isPlace && (f.of == m.on || isOnEither && f.of.on == nil) {
 			return true
 		}
 	}
@@ -218,7 +243,8 @@ func (x *trial) ordersAndLoansStayApart(r *reader) {
 			continue
 		}
 		asset := r.current(m.on)
-		if status, until := asset.text("status"), asset.text("lent_until"); status != "in_use" || until == "" || asset.text("user") != m.id {
+		status, until := asset.text("status"), asset.text("lent_until")
+		if status != "in_use" || until == "" || asset.text("user") != m.id {
 			x.violate("a loan has ended", "status %s, until %q, same borrower: %t", status, until, asset.text("user") == m.id)
 		}
 	}
@@ -246,7 +272,8 @@ func (x *trial) parisKnowsOnlyItsOwn(r *reader) {
 		}
 		now := r.current(holder)
 		isShown := func(r *reader) bool { return r.shows(r.content(now)+r.page("/records/{id}/attachments", now.ID), m) }
-		if m.id == "" && now.hasArrived && now.Site == paris && isShown(r) && !isShown(cem) {
+		isContent := m.id == "" && !m.isReplaced && !x.givesWay(r, m)
+		if isContent && now.hasArrived && now.Site == paris && isShown(r) && !isShown(cem) {
 			x.violate("Paris lacks: "+m.label, "of %s", holder.label)
 		}
 	}

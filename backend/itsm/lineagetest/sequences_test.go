@@ -15,7 +15,7 @@ import (
 
 const (
 	// sequencesPerOffice keeps the lists and the leader's jobs short in a long run.
-	sequencesPerOffice = 60
+	sequencesPerOffice = 40
 	// patience is how long a violation must last.
 	patience = 3 * time.Second
 )
@@ -100,8 +100,8 @@ func verbsFor(kindName string, areOperations bool) []string {
 // pick draws evenly, whereas rapid.SampledFrom prefers the first values.
 func pick[T any](r *rapid.T, values ...T) T { return rapid.Permutation(values).Draw(r, "order")[0] }
 
-func drawSequence(r *rapid.T) sequence {
-	kind := pick(r, append(slices.Sorted(maps.Keys(specs)), "incident", "incident", "incident", "request", "asset", "asset", "asset")...)
+// drawOperations returns one or two operations, and sometimes the undo of a merge. A step without a verb stands for a round of other work.
+func drawOperations(r *rapid.T, kind string) []step {
 	operations := []step{{verb: pick(r, verbsFor(kind, true)...), on: "a"}}
 	if pick(r, true, false) {
 		next := step{verb: pick(r, verbsFor(kind, true)...), on: "a"}
@@ -119,26 +119,49 @@ func drawSequence(r *rapid.T) sequence {
 		}
 		operations = append(operations, step{verb: "unmerges", on: operations[at].on})
 	}
-	subjects := sequence{rounds: [][]step{operations}}.subjectNames()
-	work := func(by string, counts ...int) (steps []step) {
-		for range pick(r, counts...) {
-			verb := pick(r, verbsFor(kind, false)...)
-			if by == "Ben" && (verb == "hears" || verb == "approves") { // they need no laptop
-				verb = "edits"
-			}
-			steps = append(steps, step{by: by, verb: verb, on: pick(r, subjects...)})
-		}
-		return steps
+	return operations
+}
+
+// drawWork prefers the verbs that write and erase text, and the subject of the operation, because other steps rarely meet.
+func drawWork(r *rapid.T, kind, by string, subjects []string, counts ...int) (steps []step) {
+	needsLeader := []string{"hears", "approves"}
+	all := slices.DeleteFunc(verbsFor(kind, false), func(verb string) bool { return by == "Ben" && slices.Contains(needsLeader, verb) })
+	textual := slices.DeleteFunc(slices.Clone(all), func(verb string) bool {
+		return !slices.Contains([]string{"edits", "retitles", "hears", "erases-text", "erases-value", "erases-entry"}, verb)
+	})
+	for range pick(r, counts...) {
+		steps = append(steps, step{by: by, verb: pick(r, pick(r, all, textual)...), on: pick(r, subjects...)})
 	}
-	s := sequence{kind, [][]step{work("Ana", 2, 3, 4, 5)}}
+	return steps
+}
+
+func drawSequence(r *rapid.T) sequence {
+	kind := pick(r, append(slices.Sorted(maps.Keys(specs)), "incident", "incident", "incident", "request", "request", "asset", "asset")...)
+	operations, others := drawOperations(r, kind), verbsFor(kind, false)
+	s := sequence{kind, [][]step{nil}}
+	subjects := sequence{rounds: [][]step{operations}}.subjectNames()
+	for range pick(r, 2, 3, 4) {
+		verb := pick(r, slices.DeleteFunc(slices.Clone(others), func(verb string) bool { return strings.HasPrefix(verb, "erases") })...)
+		s.rounds[0] = append(s.rounds[0], step{by: "Ana", verb: verb, on: pick(r, subjects...)})
+	}
 	for _, operation := range operations {
 		people := rapid.Permutation([]string{"Ana", "Ben"}).Draw(r, "operator and colleague")
-		own := work(people[0], 0, 0, 1)
-		if operation.by = people[0]; operation.verb != "" {
-			own = slices.Insert(own, pick(r, 0, len(own)), operation)
+		likely := append(slices.Clip(subjects), operation.on)
+		own, other := drawWork(r, kind, people[0], likely, 0, 0, 1), drawWork(r, kind, people[1], likely, 0, 1, 1, 2)
+		if len(other) > 0 && slices.Contains([]string{"edits", "retitles", "sets", "holds"}, other[0].verb) && pick(r, true, true, false) {
+			own = []step{{by: people[0], verb: other[0].verb, on: other[0].on}}
 		}
-		other := work(people[1], 0, 1, 1, 2)
+		if operation.by = people[0]; operation.verb != "" {
+			own = slices.Insert(own, pick(r, 0, 0, len(own)), operation)
+		} else if slices.Contains(others, "hears") {
+			own = append(own, step{by: "Ana", verb: pick(r, "hears", "replies"), on: operation.on})
+		}
 		s.rounds = append(s.rounds, slices.Insert(other, pick(r, 0, len(other)), own...))
+	}
+	for _, erasure := range slices.Concat(s.rounds...) {
+		if verb := pick(r, "notes", "replies", "attaches"); erasure.verb == "erases-entry" && slices.Contains(others, verb) {
+			s.rounds[0] = append(s.rounds[0], step{by: "Ana", verb: verb, on: erasure.on})
+		}
 	}
 	return parse(s.String()) // which numbers the rounds
 }
@@ -155,13 +178,14 @@ func TestARecordStaysItselfInRandomSequences(t *testing.T) {
 	}
 }
 
-// fixedSequences are combinations that the default seed does not produce.
+// fixedSequences are combinations that the default seed rarely produces.
 var fixedSequences = []string{
 	"incident: | Ana edits a, Ana retitles a, Ana changes-requester a, Ben converts a, Ben edits a",
 	"incident: | Ana retitles a, Ana changes-requester a, Ben converts a, Ben retitles a, Ben changes-requester a",
 	"incident: | Ben erases-text a, Ana moves a",
 	"person: | Ana erases-value a, Ben merges a",
 	"person: | Ben erases-value a, Ana merges a",
+	"person: | Ben retitles a, Ben retitles a, Ana merges a",
 	"incident: | Ben erases-text a, Ana converts a",
 	"incident: Ana notes a | Ben erases-entry a, Ana moves a",
 	"incident: Ana replies a | Ben erases-entry a, Ana splits a",
@@ -193,12 +217,16 @@ func TestARecordStaysItselfInFixedSequences(t *testing.T) {
 
 // plainSequences apply every operation online to a record of every kind, with all the content and dependants that it can have.
 func plainSequences() (texts []string) {
+	leftOut := []string{"approves", "changes-requester", "checks-out", "holds"} // they exclude other steps or checks
 	for _, kind := range slices.Sorted(maps.Keys(specs)) {
 		text := kind + ":"
 		for _, verb := range verbsFor(kind, false) {
-			if !strings.HasPrefix(verb, "erases") && !slices.Contains([]string{"changes-requester", "checks-out", "holds"}, verb) {
+			if !strings.HasPrefix(verb, "erases") && !slices.Contains(leftOut, verb) {
 				text += " Ana " + verb + " a,"
 			}
+		}
+		if kind == "order" { // last, because an edit needs a new approval
+			text += " Ana approves a"
 		}
 		for _, operation := range verbsFor(kind, true) {
 			if operation == "merges" && kind != "order" {
@@ -221,28 +249,27 @@ func TestEveryKindWithAnOperationIsGenerated(t *testing.T) {
 	}
 }
 
-// runAll stops at the first sequence with a violation, unless it is a survey.
+// runAll stops at the first violation, unless it is a survey.
 func runAll(t *testing.T, sequences []sequence, inspect func(*trial)) {
 	reported := map[string]bool{}
-	for len(sequences) > 0 && (*survey || len(reported) == 0) {
-		if t.Run("office", func(t *testing.T) {
+	goesOn := func() bool { return *survey || !t.Failed() }
+	for chunk := range slices.Chunk(sequences, sequencesPerOffice) {
+		if !goesOn() {
+			return
+		}
+		t.Run("office", func(t *testing.T) {
 			o := newOffice(t)
-			for len(sequences) > 0 && o.trials < sequencesPerOffice && (*survey || len(reported) == 0) {
-				s := sequences[0]
-				sequences = sequences[1:]
-				x := o.run(s, map[bool]time.Duration{false: patience}[*survey])
+			for i := 0; i < len(chunk) && goesOn(); i++ {
+				x := o.run(chunk[i], map[bool]time.Duration{false: patience}[*survey])
 				inspect(x)
 				for _, v := range x.violations {
-					if !reported[v.summary] {
+					if !reported[v.summary] && goesOn() {
 						reported[v.summary] = true
 						t.Error(x.report(v.summary))
 					}
 				}
 			}
-		}) || *survey {
-			continue
-		}
-		return
+		})
 	}
 }
 

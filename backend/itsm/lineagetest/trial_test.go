@@ -37,6 +37,7 @@ type trial struct {
 	round, words int
 	done         []step // those that were not refused
 	refusals     []string
+	lastMerge    step
 	mergedID     string // of the duplicate in the latest merge
 	before       view   // the current round
 	beforeMerge  view   // the latest merge

@@ -318,7 +318,7 @@ func (a *action) merge() (ok bool) {
 		ok = a.post("/records/"+duplicate.ID+"/merge", request)
 	}
 	if ok {
-		a.mergedID = duplicate.ID
+		a.lastMerge, a.mergedID = a.step, duplicate.ID
 	}
 	return ok
 }

@@ -87,11 +87,12 @@ func (r *reader) chain(id string) []identity {
 		return known
 	}
 	shown := decode[identity](r, anyPage, id)
+	answered := shown.ID
 	shown.ID = id
 	r.chains[id] = []identity{shown}
 	moved := decode[struct{ MovedTo struct{ Ticket reference } }](r, "/records/{id}/moves", id).MovedTo.Ticket.ID
 	merged := decode[struct{ Into reference }](r, "/records/{id}/merges", id).Into.ID
-	for _, next := range []string{moved, shown.text("merged_into"), merged} {
+	for _, next := range []string{moved, answered, shown.text("merged_into"), merged} {
 		if next != "" && next != id {
 			r.chains[id] = slices.Concat(r.chains[id], r.chain(next))
 			r.chains[id][1].hasArrived = next == moved
@@ -178,6 +179,9 @@ func (x *trial) eachPlace(r *reader, m *mark, kinds []*record.Kind, visit func(p
 	}
 	visit(anyPage, func() string { return r.content(now) })
 	for _, route := range x.routes {
+		if route == "/records/{id}/visits" && !ticket.IsTicket(now.Kind) { // it answers for any record, but only jobs have visits
+			continue
+		}
 		if strings.HasPrefix(route, anyPage+"/") || strings.HasPrefix(route, ownPage(now.Kind)+"/") {
 			visit(route, func() string { return r.page(route, now.ID) })
 		}
