@@ -61,6 +61,7 @@ func (x *trial) check(r *reader, after view) {
 // givesWay reports whether a mark is a duplicate's value in a field that has room for only one.
 func (x *trial) givesWay(r *reader, m *mark) bool {
 	isSingle := slices.Contains([]string{"title", "value", "hold", "requester", "user"}, m.label)
+	isSingle = isSingle || m.label == "tag" && ticket.IsTicket(x.spec.kind) // a merged ticket keeps all of its values
 	return isSingle && x.survivor(r, m.on) != m.on
 }
 
@@ -85,6 +86,8 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 		return true
 	case slices.Contains([]string{"/tickets/{id}/major", "/problems/{id}/workaround"}, f.place): // they show only incidents
 		return x.did("converts")
+	case f.place == "/records/{id}/uses" && ticket.IsTicket(x.spec.kind): // it counts what a successor would get of this one record
+		return true
 	case f.place == portal: // a former requester loses the ticket, and the portal's links are no content
 		return x.did("changes-requester") || f.shows.id != ""
 	}
