@@ -14152,7 +14152,7 @@ export interface components {
         PhoneListedAsset: {
             /** @description the fields with a sync conflict */
             conflicts?: components["schemas"]["FieldView"][];
-            /** @description the numbers and ids on labels from before a move */
+            /** @description the codes on labels from before a move or a merge */
             formerCodes?: string[];
             id: string;
             lent?: boolean;

@@ -10,6 +10,7 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toast } from '@/state/toasts';
 import { useAction } from '@/state/useAction';
 import { Dialog } from '@/ui/Dialog';
+import { composerDrafts } from '@/records/conversation/composerDraft';
 import { numberOf, RecordLink } from '@/records/links';
 import { StatusBadge } from '@/ui/badges';
 import { MergeForm } from '@/records/page/MergeForm';
@@ -114,6 +115,9 @@ export function MergedTickets({ ticket }: { ticket: TicketView }) {
                           count: new Set(peopleWaiting).size,
                         })}
                       </span>
+                    )}{' '}
+                    {composerDrafts().some(({ record }) => record === source.id) && (
+                      <RecordLink record={source}>{t.ticketMerge.unsentDraft}</RecordLink>
                     )}
                   </span>
                   <UndoMerge ticket={source} />

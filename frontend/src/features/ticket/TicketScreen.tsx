@@ -72,6 +72,7 @@ import { SendAndSetStatus } from './SendAndSetStatus';
 import { TicketConversation } from './TicketConversation';
 import { showNewestMessage } from './showNewestMessage';
 import { Survey } from './Survey';
+import { useEarlierDrafts } from './useEarlierDrafts';
 import { connectionQueries } from '@/bridge/connections';
 import { afterPaint } from '@/lib/afterPaint';
 import { IconButton } from '@/ui/buttons';
@@ -126,6 +127,10 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const [kind, setKind] = useState(() => initialComposer(ticket.id));
   const [isChoosingKind, setChoosingKind] = useState(false);
   const [composerKey, setComposerKey] = useState(0);
+  useEarlierDrafts(ticket, () => {
+    setKind(initialComposer(ticket.id));
+    setComposerKey((n) => n + 1);
+  });
   const emailComposer = useEmailComposer(ticket, kind, {
     onRestored: (restoredKind) => {
       setKind(restoredKind);

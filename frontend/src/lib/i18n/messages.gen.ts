@@ -6952,6 +6952,7 @@ export interface Messages {
     undone: (values: { number: string }) => string;
     mergedTickets: string;
     otherRequesters: (values: { count: number; names: string }) => string;
+    unsentDraft: string;
     on: (values: { number: string }) => string;
     toRequest: string;
     toIncident: string;

@@ -2,7 +2,7 @@ import type { MutationRequest } from '@/bridge/api.gen';
 import { idAfterInput, newId } from '@/lib/ids';
 import { withAttachedPictures } from '@/lib/pictures';
 import { hasKeys } from '@/lib/hasKeys';
-import { draftsOf, readDraft, unsentText, writeDraft } from '@/state/drafts';
+import { draftsOf, dropDraft, readDraft, unsentText, writeDraft } from '@/state/drafts';
 import type { Mention } from './mentions';
 import type { DraftFile } from './useDraftFiles';
 
@@ -90,4 +90,28 @@ export function appendToDraft(record: string, kind: 'reply' | 'note', text: stri
   const key = `${record}/${kind}`;
   const stored = readDraft(key);
   writeDraft(key, withParagraph(isDraft(stored) ? stored : emptyDraft, text));
+}
+
+/** Returns the unsent replies, notes and side conversation emails of all records. */
+export function composerDrafts(): { record: string; name: string; draft: Draft }[] {
+  return draftsOf('').flatMap(({ key, value }) => {
+    const [, record, name] = /^([^/]+)\/(reply|note|side.*)$/.exec(key) ?? [];
+    return record !== undefined && name !== undefined && isDraft(value) ? [{ record, name, draft: value }] : [];
+  });
+}
+
+/** Moves a record's unsent messages to another record, behind what was typed there. Reports whether there were any. */
+export function moveComposerDrafts(from: string, to: string): boolean {
+  const moving = composerDrafts().filter(({ record }) => record === from);
+  for (const { name, draft } of moving) {
+    const own = readDraft(`${to}/${name}`);
+    const joined = isDraft(own) && {
+      ...withParagraph({ ...draft, ...own }, draft.text),
+      files: [...(own.files ?? []), ...(draft.files ?? [])],
+      mentions: [...(own.mentions ?? []), ...(draft.mentions ?? [])],
+    };
+    writeDraft(`${to}/${name}`, joined === false ? draft : joined);
+    dropDraft(`${from}/${name}`);
+  }
+  return moving.length > 0;
 }
