@@ -98,6 +98,8 @@ type Presenter struct {
 	HiddenFromActivity bool
 	// HiddenFromSearch leaves the records out of a search that does not ask for their kind.
 	HiddenFromSearch bool
+	// Listed returns the records that lists show, for a kind in which several records can stand for one thing.
+	Listed func(v *Services) ([]record.ID, error)
 	// PreferredByNumber ranks the records before equally good hits when somebody searches for a bare number.
 	PreferredByNumber bool
 	// SearchStatus returns the label that a search hit shows as its status, for a kind without a workflow.

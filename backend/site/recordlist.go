@@ -88,6 +88,13 @@ func (se *Services) BuildQuery(
 	}
 	q.Further, q.Conversion = se.listedMembers(first.Name), listConversion(se, first.Name, q.Filters)
 	applyView(se, first.Name, in.View, &q)
+	if listed := se.Presenter(first.Name).Listed; listed != nil {
+		ids, err := listed(se)
+		if err != nil {
+			return nil, q, nil, err
+		}
+		q.Only = intersectIDs(ids, q.Only)
+	}
 	if strings.TrimSpace(in.Q) != "" {
 		found, err := searchIDs(ctx, se, in.Q, in.Kind...)
 		if err != nil {

@@ -30,7 +30,7 @@ func Extension() site.Extension {
 		Fields:     map[string]site.FieldOptions{plan.FieldDrill: site.Computed | site.Internal},
 		Kinds: map[string]site.Presenter{
 			outage.Kind:    {SearchStatus: continuityservice.OutageStatus},
-			plan.KindEvent: {PDF: continuityservice.EventPDF},
+			plan.KindEvent: {PDF: continuityservice.EventPDF, Listed: continuityservice.ListedEvents},
 			plan.KindPlan:  {PDFSection: continuityservice.PrintPlan},
 			major.Kind:     {PDFSection: ticketservice.PrintTimeSpent},
 		},

@@ -327,3 +327,33 @@ func TestAPlanThatWasActivatedTwiceEndsOnce(t *testing.T) {
 		})
 	}
 }
+
+func TestAPlanThatWasActivatedTwiceIsOneEventWithTheCorrectedStart(t *testing.T) {
+	var plan string
+	o := newOutageOffice(t, func(o *outageOffice) {
+		plan = o.leader.Create(t, "plan", apptest.Fields{"title": "Restore mail"})
+		o.leader.Create(t, "plan_step", apptest.Fields{"title": "Restart", "of_plan": plan})
+	})
+	var events []string
+	began := o.ben.Clock.Now().Truncate(time.Minute)
+	for _, r := range []*responder{o.ben, o.cem} {
+		events = append(events, apptest.Post[site.RecordView](t, r.App, "/plans/"+plan+"/start", apptest.Fields{"occasion": "real"}).ID)
+		r.Clock.Advance(10 * time.Minute)
+	}
+	o.connect(o.ben, o.cem)
+	for i, shift := range []time.Duration{-time.Hour, -30 * time.Minute, 5 * time.Minute} {
+		start := began.Add(shift)
+		o.leader.Clock.Advance(time.Minute)
+		o.leader.Set(t, events[i%2], "start", start)
+		o.leader.Settle(t)
+		for _, id := range events {
+			view := apptest.Get[continuityservice.EventView](t, o.leader, "/continuity/events/"+id)
+			if stored := o.leader.Record(t, id).Time("start"); !view.Start.Equal(start) || !stored.Equal(start) {
+				t.Errorf("the event starts at %v and its record at %v, want %v", view.Start, stored, start)
+			}
+		}
+	}
+	if rows := apptest.Get[site.RecordList](t, o.leader, "/records?kind=continuity_event&view=all").Records; len(rows) != 1 {
+		t.Errorf("the list shows %d events", len(rows))
+	}
+}

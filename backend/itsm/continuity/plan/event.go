@@ -132,7 +132,31 @@ func EventOf(states []*record.State) *Event {
 		}
 	}
 	slices.SortStableFunc(e.Timeline, func(a, b TimelineEntry) int { return a.At.Compare(b.At) })
+	if start, at := lastCorrection(states, trait.FieldStart); !start.IsZero() && !start.After(at) && !start.After(cmp.Or(e.Ended, at)) {
+		e.Start = start
+	}
+	backup, _ := lastCorrection(states, FieldLastBackup)
+	e.LastBackup = cmp.Or(backup, e.LastBackup)
 	return e
+}
+
+// lastCorrection returns the time that was last entered in a field of any of an event's records after its creation, and when that was.
+func lastCorrection(states []*record.State, field string) (value, at time.Time) {
+	for _, state := range states {
+		if by := state.Origin(field); !by.Edit.IsZero() && by.Edit != state.Created.Edit && by.When().Time().After(at) {
+			value, at = state.Time(field), by.When().Time()
+		}
+	}
+	return value, at
+}
+
+// LeadingRecord returns the record that stands for an event: the first that is active while it runs, and otherwise the first restored one.
+func LeadingRecord(states []*record.State) *record.State {
+	isLeading := IsRestored
+	if EndOf(states).IsZero() {
+		isLeading = func(state *record.State) bool { return EndOf([]*record.State{state}).IsZero() }
+	}
+	return states[max(slices.IndexFunc(states, isLeading), 0)]
 }
 
 // ProgressEntries returns, by step key, the begun, done and skipped entries that have not been undone.

@@ -39,9 +39,7 @@ func startEvent(
 	records := d.Records()
 	for _, event := range plan.GroupEventRecords(records.Referring(plan.KindEvent, plan.FieldPlan, planRecord.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
-			return event[slices.IndexFunc(event, func(state *record.State) bool {
-				return plan.EndOf([]*record.State{state}).IsZero()
-			})], nil
+			return plan.LeadingRecord(event), nil
 		}
 	}
 	steps, _ := plan.ExpandSteps(records, planRecord)
@@ -100,32 +98,55 @@ func addTimelineEntry(
 	return err
 }
 
-// cascadeEventStatus returns the edits that move the other records of an event to the same new state, if they had the same state before.
-// Closing also copies the outcome text to those that have none. A cancellation is not passed on.
-func cascadeEventStatus(
-	d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation,
-) (drafts []record.Draft, err error) {
+// cascadeEvent returns the edits that give the other records of an event the same corrected times, and the same new state if they had the
+// same state before. Closing also copies the outcome text to those that have none. A cancellation is not passed on, because cancelling a
+// duplicate must not cancel the event that it duplicates.
+func cascadeEvent(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) (drafts []record.Draft, err error) {
 	edited := desk.ValuesSetBy(mutations)[state.ID]
-	if to := edited[trait.FieldStatus].AsText(); to == "" || to == plan.Cancelled {
-		return nil, nil // cancelling a duplicate must not cancel the event that it duplicates
+	if len(edited) == 0 {
+		return nil, nil
 	}
-	records := d.Records()
+	records, to := d.Records(), edited[trait.FieldStatus].AsText()
 	for _, other := range plan.RecordsOf(records, state) {
-		if other.ID == state.ID || !other.Shown(trait.FieldStatus).Equal(state.Shown(trait.FieldStatus)) {
+		var shared []record.Mutation
+		for _, field := range []string{trait.FieldStart, plan.FieldLastBackup} {
+			if value, isEdited := edited[field]; isEdited && !value.Equal(other.Shown(field)) {
+				shared = append(shared, other.SetMutation(field, value))
+			}
+		}
+		if to != "" && to != plan.Cancelled && other.Text(trait.FieldStatus) == state.Text(trait.FieldStatus) {
+			step := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, Value: edited[trait.FieldStatus]}
+			if to == plan.Closed && len(other.Shown(plan.FieldResult)) == 0 {
+				result := cmp.Or(edited[plan.FieldResult].AsText(), state.Shown(plan.FieldResult).AsText())
+				step.With = []record.Pair{{Field: plan.FieldResult, Value: record.Text(result)}}
+			}
+			shared = append(shared, step)
+		}
+		if other.ID == state.ID || len(shared) == 0 {
 			continue
 		}
-		step := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, Value: edited[trait.FieldStatus]}
-		if step.Value.AsText() == plan.Closed && len(other.Shown(plan.FieldResult)) == 0 {
-			result := cmp.Or(edited[plan.FieldResult].AsText(), state.Shown(plan.FieldResult).AsText())
-			step.With = []record.Pair{{Field: plan.FieldResult, Value: record.Text(result)}}
-		}
-		prepared, err := d.PrepareMutations(other, actor.Person, "edit", []record.Mutation{step})
+		prepared, err := d.PrepareMutations(other, actor.Person, "edit", shared)
 		if err != nil {
 			return nil, err
 		}
 		drafts = append(drafts, record.Draft{Space: other.Space, Author: actor.Person, Action: "edit", Mutations: prepared})
 	}
 	return drafts, records.Err()
+}
+
+// ListedEvents returns one record of each event.
+func ListedEvents(v *site.Services) (listed []record.ID, err error) {
+	records, byPlan := v.Desk.Records(), map[record.ID][]*record.State{}
+	for _, state := range records.Find(plan.KindEvent, nil) {
+		of := cmp.Or(state.Ref(plan.FieldPlan), state.ID)
+		byPlan[of] = append(byPlan[of], state)
+	}
+	for _, states := range byPlan {
+		for _, event := range plan.GroupEventRecords(states) {
+			listed = append(listed, plan.LeadingRecord(event).ID)
+		}
+	}
+	return listed, records.Err()
 }
 
 // eventRecords returns all records of one event. There are several if people started the plan while they were disconnected.

@@ -26,7 +26,7 @@ func Module() desk.Module {
 				SearchedFiles: func(state *record.State) []attachment.File { return entryfile.Of(state).Current() },
 			},
 			plan.KindEvent: {
-				Cascade: cascadeEventStatus, Family: eventRecords, Permission: eventPermission, Objection: eventObjection,
+				Cascade: cascadeEvent, Family: eventRecords, Permission: eventPermission, Objection: eventObjection,
 				Complete: exerciseValidation.Mark, PreviewTransition: warnOfShortfall,
 			},
 			outage.Kind: {IsDone: outage.HasEnd},
