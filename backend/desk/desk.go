@@ -445,7 +445,10 @@ func withCascade(d *Desk, actor Actor, state *record.State, draft record.Draft) 
 	if cascade == nil {
 		return withTeamMirror(d, state, draft)
 	}
-	following, err := cascade(d, actor, state, draft.Mutations)
+	following, isUndone, err := d.undoCascade(actor, state, draft)
+	if err == nil && !isUndone {
+		following, err = cascade(d, actor, state, draft.Mutations)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,10 @@ const opMerge = "desk.Merge"
 func duplicatesModule() Module {
 	superseded := func(c *ProposalContext) (bool, error) { return isSuperseded(c.State, c.Edit), nil }
 	return Module{
-		Guards:  []Guard{{Stage: ProtectedFacts, Check: guardMerges}, {Stage: ProtectedFacts, Check: guardMovedMerges}},
+		Guards: []Guard{
+			{Stage: ProtectedFacts, Check: guardMerges}, {Stage: ProtectedFacts, Check: guardMovedMerges},
+			{Stage: WholeEdit, Check: guardMergeObstacles},
+		},
 		Effects: []Effect{{Stage: AfterEdit, Derive: beginUndoing}},
 		Jobs: []Job{
 			{
@@ -158,7 +161,46 @@ func mergeObstacle(records *RecordCache, m Merge) i18n.Text {
 	case isDistantAncestor(records, from, to) || isDistantAncestor(records, to, from):
 		return i18n.T("merge.circle", "One record belongs to the other through a third one. Remove that relationship first.")
 	}
+	return records.desk.MergeObstacle(from, to)
+}
+
+// MergeObstacle returns what the duplicate's kind says against combining it with another record, or the empty text.
+func (d *Desk) MergeObstacle(duplicate, survivor *record.State) i18n.Text {
+	if obstacle := d.RulesOf(duplicate.Kind).MergeObstacle; obstacle != nil {
+		return obstacle(d, duplicate, survivor)
+	}
 	return i18n.Text{}
+}
+
+// guardMergeObstacles asks MergeObstacle again, because either record may have changed since a merge was made offline.
+func guardMergeObstacles(c *GuardContext) (*record.Reason, error) {
+	for i := range c.Mutations {
+		m := &c.Mutations[i]
+		if !mergesRecord(c.Mutations[i:i+1], m.Record) {
+			continue
+		}
+		records, allSpaces, into := c.Desk.RecordsFrom(c.Reader), c.Desk.RecordsFrom(c.Desk.store), succession.Read(m.Value).To
+		duplicate, survivor := records.Get(m.Record), cmp.Or(records.Get(into), allSpaces.Get(into))
+		if err := cmp.Or(records.Err(), allSpaces.Err()); err != nil {
+			return nil, err
+		}
+		if duplicate == nil || survivor == nil || isMerged(duplicate) {
+			continue
+		}
+		if reason := Invalid(c.Desk.MergeObstacle(duplicate, cmp.Or(records.Survivor(survivor), survivor))); reason != nil {
+			return reason, nil
+		}
+	}
+	return nil, nil
+}
+
+// NumberOrTitle names a record in a message. A record has no number until it is committed.
+func (d *Desk) NumberOrTitle(state *record.State) string {
+	kind, known := d.Kinds().Kind(state.Kind)
+	if number := state.Text(record.FieldNumber); number != "" || !known {
+		return number
+	}
+	return state.Text(kind.Title)
 }
 
 // isDistantAncestor reports whether a record is two or more levels above another in a hierarchy, so that merging them would close a circle.

@@ -62,6 +62,10 @@ func (d *Desk) MergedFields(m Merge) (fields []MergedField) {
 		return nil
 	}
 	joint, whole := d.mergedAmounts(m, kind)
+	var prevailing []string
+	if prevails := d.RulesOf(kind.Name).PrevailingFields; prevails != nil {
+		prevailing = prevails(m.Duplicate, m.Survivor)
+	}
 	for _, field := range kind.Fields {
 		if field.Name == whole.Field.Name {
 			fields = append(fields, whole)
@@ -72,6 +76,8 @@ func (d *Desk) MergedFields(m Merge) (fields []MergedField) {
 		}
 		isAddress := isAddressField(kind.Name, field.Name)
 		switch {
+		case slices.Contains(prevailing, field.Name):
+			merged.Outcome = MergeAdded
 		case field.Rule == record.RuleState:
 		case isAddress && field.Name != identity.FieldEmail || !d.mayGive(m, merged.mutations):
 			if isAddress && d.mayGive(m, formerAddresses(m.Duplicate, m.Survivor, nil)) {

@@ -28,13 +28,33 @@ func (d *Decider) keepErased(state *record.State, e *record.Edit, mutations []re
 		if m.Record != state.ID || e.Author == (record.ID{}) || len(d.erasedFields(state, &m)) == 0 {
 			continue
 		}
-		if m.Op == record.OpTransition || len(m.Base) == 0 || len(m.Base.AsNamed()) > 0 ||
-			!d.desk.Kinds().Has(state.Kind, trait.HasComments) {
+		// Without a note, the history would show the value of any other mutation than a text's.
+		list := d.desk.rescueList(state.Kind)
+		if m.Op == record.OpTransition || len(m.Base) == 0 || len(m.Base.AsNamed()) > 0 || list == "" ||
+			list != trait.FieldNotes && m.Op != record.OpText {
 			return record.NewReason(ReasonErased, erasedMeanwhile, nil)
 		}
 		mutations[i] = d.rescuingNote(e, state, record.Pair{Field: m.Field, Value: m.Value}, m.Base)
 	}
 	return nil
+}
+
+// rescueList returns the list that keeps what people add to an erased text of a kind, or "" if it has none.
+func (d *Desk) rescueList(kind string) string {
+	if d.Kinds().Has(kind, trait.HasComments) {
+		return trait.FieldNotes
+	}
+	return d.RulesOf(kind).Approval.RefusalList
+}
+
+// rescuedTexts returns the entries that rescuingNote has added to a record.
+func (d *Desk) rescuedTexts(state *record.State) (rescued []record.Item) {
+	for _, item := range state.Fields[d.rescueList(state.Kind)].Items {
+		if bytes.Contains(item.Value, []byte(itemErasedField)) {
+			rescued = append(rescued, item)
+		}
+	}
+	return rescued
 }
 
 // rescuingNote returns the mutation that keeps as a note what an edit has added to the erased text base.
@@ -45,9 +65,12 @@ func (d *Decider) rescuingNote(e *record.Edit, state *record.State, written reco
 			added = markdown.Escape(added)
 		}
 	}
-	text := cmp.Or(added, record.Removed)
+	list, text := d.desk.rescueList(state.Kind), cmp.Or(added, record.Removed)
+	if list != trait.FieldNotes {
+		text = d.desk.Locale().Text(i18n.T("desk.addedToErased", "Added to a text that was erased meanwhile:")) + "\n\n" + text
+	}
 	return record.Mutation{
-		Op: record.OpAppend, Record: id, Field: trait.FieldNotes, Item: uuid.NewSHA1(id, []byte(e.ID.String()+written.Field)),
+		Op: record.OpAppend, Record: id, Field: list, Item: uuid.NewSHA1(id, []byte(e.ID.String()+written.Field)),
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text), itemErasedField: record.Text(written.Field)}),
 	}
 }
@@ -147,7 +170,7 @@ func (d *Decider) missedErasure(state *record.State, m *record.Mutation) bool {
 	rows, _ := d.desk.History(state.ID)
 	for _, row := range slices.Backward(rows) {
 		switch {
-		case row.Field != m.Field || row.Commit == 0 && !wasJustApplied(state, &row):
+		case row.Field != m.Field || row.Commit == 0 && !d.wasJustApplied(state, &row):
 		case saw(row.Edit, row.To) && !isRescued(&row):
 			return false
 		case row.Action == record.ActionRedact && row.Author != (record.ID{}):
@@ -158,11 +181,10 @@ func (d *Decider) missedErasure(state *record.State, m *record.Mutation) bool {
 }
 
 // wasJustApplied reports whether the leader has applied the value of a history row that is still tentative.
-func wasJustApplied(state *record.State, row *record.Change) bool {
+func (d *Decider) wasJustApplied(state *record.State, row *record.Change) bool {
 	field := state.Fields[row.Field]
-	return field.HasArrived(row.Edit) && !slices.ContainsFunc(state.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
-		return note.Edit == row.Edit && bytes.Contains(note.Value, []byte(itemErasedField))
-	})
+	return field.HasArrived(row.Edit) &&
+		!slices.ContainsFunc(d.desk.rescuedTexts(state), func(note record.Item) bool { return note.Edit == row.Edit })
 }
 
 // isRescued reports whether a history row is that of a text which keepErased did not apply.
@@ -203,11 +225,7 @@ const secretBytesMin = 4
 
 var wordPattern = regexp.MustCompile(`\S+`)
 
-func hasRescuedText(_ *Desk, state *record.State) bool {
-	return slices.ContainsFunc(state.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
-		return bytes.Contains(note.Value, []byte(itemErasedField))
-	})
-}
+func hasRescuedText(d *Desk, state *record.State) bool { return len(d.rescuedTexts(state)) > 0 }
 
 // eraseLateCopies proposes to erase a field's past again if an edit has arrived since that was parked or turned into a note. That
 // edit's payload still holds the erased text.
@@ -220,6 +238,9 @@ func eraseLateCopies(c *JobContext) (drafts []record.Draft, err error) {
 	for _, row := range rows {
 		if row.Action == record.ActionRedact {
 			due[row.Field] = false
+			if draft := c.Desk.RulesOf(c.State.Kind).Drafts[row.Field]; draft != "" && !due[draft] {
+				due[draft] = false // a first draft repeats the text, although there was no draft to erase
+			}
 		} else if _, wasErased := due[row.Field]; wasErased && isRescued(&row) {
 			due[row.Field] = true
 		}

@@ -97,7 +97,8 @@ type KindRules struct {
 	TransitionForm func(to string, state *record.State) (required, offered []record.Definition)
 	// PreviewTransition adds to an offered transition its warning, and what it would do to other records.
 	PreviewTransition func(d *Desk, state *record.State, step *OfferedTransition, person record.ID) error
-	// Cascade returns the author's edits of other records that follow from an edit. They wait with it if it is parked.
+	// Cascade returns the author's edits of other records that follow from an edit. They wait with it if it is parked, and are
+	// undone with its change of status.
 	Cascade func(d *Desk, actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error)
 	// Starts maps statuses to the one in which work on the record begins. Like the start of work on a ticket, such a transition gives way
 	// to a concurrent decision.
@@ -135,6 +136,10 @@ type KindRules struct {
 
 	// MergeField is the field that a person sets to merge a record into another.
 	MergeField string
+	// MergeObstacle says what cannot be combined in two records, or returns the empty text. It runs on the device and again on the leader.
+	MergeObstacle func(d *Desk, duplicate, survivor *record.State) i18n.Text
+	// PrevailingFields returns the fields, the status included, in which a merge always gives the survivor the duplicate's value.
+	PrevailingFields func(duplicate, survivor *record.State) []string
 	// MergedInto returns the record that one was merged into, or the zero id.
 	MergedInto func(r record.Reader, state *record.State) record.ID
 	// MergedFrom returns the records that were merged into one, directly or through others, oldest first.
@@ -169,6 +174,7 @@ type ApprovalRules struct {
 	// HoldField names a flag that suspends the approval.
 	HoldField string
 	// RefusalList is the list that takes the reason for a refusal if the workflow has no field for it. The default is the notes.
+	// In a kind without notes, it also keeps what somebody added to a text that was erased meanwhile.
 	RefusalList string
 	// IsUrgent reports whether the approval takes effect with the last vote, without waiting for the leader or for an outage to be noticed.
 	IsUrgent func(value FieldValues) bool

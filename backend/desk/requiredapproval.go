@@ -24,6 +24,12 @@ func (d Approvals) isRequired(machine *workflow.Machine, state *record.State) bo
 		byArea != nil && byArea(d.records.RecordsFrom(d.records.Views()).Desk(), state)
 }
 
+// IsOrder reports whether a ticket is a request that was made with a form, or that has or needs an approval.
+func (d Approvals) IsOrder(state *record.State) bool {
+	return d.isRequest(state) &&
+		(isFilled(state, trait.FieldForm) || d.awaitsApproval(state) || everHadApprovers(state) || len(d.groupsOfService(state)) > 0)
+}
+
 // wasClosed reports whether a record has been closed before. Unlike an emptied field, that survives a move and an export.
 func wasClosed(state *record.State) bool {
 	return slices.ContainsFunc(state.Fields[trait.FieldPhases].Items, func(item record.Item) bool {

@@ -100,7 +100,7 @@ func retractComments(state *record.State, edit record.EditID) []record.Mutation 
 	var mutations []record.Mutation
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		for _, item := range state.Fields[field].Items {
-			if item.Edit == edit {
+			if item.Edit == edit && len(item.Value.AsNamed()[trait.ItemRetracts]) == 0 {
 				mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: field, Value: trait.Retraction(item.ID)})
 			}
 		}

@@ -64,7 +64,14 @@ func (o *office) checkRetirement(r *rapid.T, s subject) {
 			continue
 		}
 		author := o.laptops[1-first]
-		if _, err := author.Retry(o.T.Context(), author.actor, parked); err != nil {
+		_, err := author.Retry(o.T.Context(), author.actor, parked)
+		if author == colleague && o.Approvals().IsOrder(o.States[s.id]) {
+			if err == nil {
+				r.Fatal("a request that was submitted for approval meanwhile is merged into an incident")
+			}
+			continue
+		}
+		if err != nil {
 			r.Fatal(err)
 		}
 		settled := o.commitAll(r, author.takeEdits())
@@ -79,7 +86,9 @@ func TestAVoteOnARequestThatWasMergedMeanwhileIsParked(t *testing.T) {
 	h := desktest.WithApprovers(t, "2")
 	id := h.NewFormRequest()
 	offline := h.States[id]
-	h.MustEdit(desktest.Admin, id, offline.SetMutation("merged_into", record.Ref(h.NewFormRequest())))
+	repeated := h.NewFormRequest()
+	h.MustEdit(desktest.Admin, repeated, h.States[repeated].SetMutation("service", offline.Shown("service")))
+	h.MustEdit(desktest.Admin, id, offline.SetMutation("merged_into", record.Ref(repeated)))
 	h.Tentative = map[record.ID]*record.State{id: offline}
 	desktest.Must(t, h.CastVote("d", desktest.Dora, id, false, "Too expensive"))
 	h.Expect(record.Parked, string(desk.RoundClosed))

@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/format/pdf"
 	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/site"
 	"holdfast/backend/site/print"
 )
@@ -90,30 +87,4 @@ func LabelsPDF(ctx context.Context, v *site.Services, in *LabelsInput, title str
 		)
 	}
 	return p, nil
-}
-
-// formerCodes returns the numbers and ids that an asset's label may show because it was printed before the asset moved.
-func formerCodes(r *site.ReadContext, id record.ID) []string {
-	codes := slices.Clone(r.Tables.FormerNumbers(id))
-	if len(codes) > 0 && r.Cache.Get(id) != nil && sitemove.FirstID(r.Cache.Get(id)) != id {
-		codes = append(codes, sitemove.FirstID(r.Cache.Get(id)).String())
-	}
-	return codes
-}
-
-// findAssetByFormerCode returns the asset that has a scanned code among its formerCodes, or the zero id.
-func findAssetByFormerCode(r *site.ReadContext, code string) record.ID {
-	_, notID := site.ParseID(code)
-	spellings := append(stocktake.CodeCandidates(code), code)
-	isScanned := func(former string) bool {
-		return slices.ContainsFunc(spellings, func(spelling string) bool { return strings.EqualFold(spelling, former) })
-	}
-	for _, other := range r.Tables.Renumbered() {
-		// Only an id requires reading the records.
-		if other.Row.Kind == asset.Asset &&
-			(slices.ContainsFunc(other.Former, isScanned) || notID == nil && slices.ContainsFunc(formerCodes(r, other.Row.ID), isScanned)) {
-			return other.Row.ID
-		}
-	}
-	return record.ID{}
 }

@@ -22,6 +22,7 @@ func Module() desk.Module {
 			asset.Asset: {
 				Cleared: asset.FieldsToClear, ClassField: asset.FieldClass, NameFields: []string{asset.FieldTag, trait.FieldNumber},
 				Together: []string{asset.FieldUser, asset.FieldLentUntil}, RebaseImport: rebaseInventory,
+				MergeObstacle: checkOutObstacle, PrevailingFields: continuedCheckOut,
 			},
 			supply.Receipt: {Repeat: repeatHandover},
 		},

@@ -45,7 +45,7 @@ type PhoneListedAsset struct {
 	Warranty  time.Time        `json:"warranty,omitzero" doc:"the last day of the warranty"`
 	Lent      bool             `json:"lent,omitempty"`
 	Conflicts []site.FieldView `json:"conflicts,omitempty" doc:"the fields with a sync conflict"`
-	Former    []string         `json:"formerCodes,omitempty" doc:"the numbers and ids on labels from before a move"`
+	Former    []string         `json:"formerCodes,omitempty" doc:"the codes on labels from before a move or a merge"`
 }
 
 // PhoneAssets returns the first maxPhoneAssets assets that a person may come across.
@@ -53,14 +53,14 @@ func PhoneAssets(_ context.Context, v *site.Services) (PhoneAssetList, error) {
 	r := v.NewReadContext()
 	ids := assetsByRelevance(r)
 	list := PhoneAssetList{Assets: []PhoneListedAsset{}, Statuses: map[string]PhoneAssetStatus{}, Total: len(ids)}
-	table := v.Tables.For(asset.Asset)
+	table, former := v.Tables.For(asset.Asset), formerCodes(r)
 	for _, id := range slices.SortedFunc(slices.Values(ids[:min(len(ids), maxPhoneAssets)]), compareIDs) {
 		row, listed := table.Row(id)
 		if !listed {
 			continue
 		}
 		view := phoneListedAsset(v, table, &row)
-		view.Former = formerCodes(r, id)
+		view.Former = former[id]
 		if row.Conflicts > 0 {
 			view.Conflicts = conflictingFields(r, id)
 		}

@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/succession"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/stocktake"
@@ -149,6 +150,12 @@ func RecordSighting(ctx context.Context, v *site.Services, action phone.Action, 
 	round, err := r.Find(ctx, stocktake.Round, in.Round)
 	if err != nil {
 		return err
+	}
+	// The phone's list may be older than a merge.
+	if kept, err := succession.Kept(r.Cache.Reader(), r.Cache.Get(action.Record)); err != nil {
+		return err
+	} else if kept != nil {
+		action.Record = kept.ID
 	}
 	state, err := r.Find(ctx, asset.Asset, action.Record.String())
 	if err != nil {

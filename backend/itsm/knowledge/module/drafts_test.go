@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/knowledge"
@@ -271,4 +272,32 @@ func TestAnArticleWithAReturnedRevisionIsListedAsPublished(t *testing.T) {
 	assertVersions(t, p, id, "One Two Three", "One Revised Three")
 	p.Transition(t, id, "retired", "draft")
 	assertListed("draft", "Draft")
+}
+
+func TestAParagraphAddedToAnErasedTextIsKept(t *testing.T) {
+	for field, statuses := range map[string][]string{"body": nil, "draft_body": {"published"}} {
+		t.Run(field, func(t *testing.T) {
+			ana := apptest.New(t, apptest.Joinable())
+			ben := ana.AddDesktop(t, "Ben")
+			id := ana.Create(t, "article", apptest.Fields{"title": "Projector", "body": "Sign in with hunter22\n\nDone"}, statuses...)
+			ana.Settle(t)
+			ben.CatchUpWith(t, ana)
+			ben.GoOffline(t)
+			replace(t, ben, id, field, "Done", "Done\n\nIf hunter22 fails, press the red button")
+			article, edit := ana.Record(t, id).ID, ben.Record(t, id).Origin(field).Edit
+			erasure := desk.ErasureRequest{Field: "body", Why: "Secret"}
+			if _, err := ana.Desk().Erase(t.Context(), ana.Actor(), article, erasure); err != nil {
+				t.Fatal(err)
+			}
+			ana.Settle(t)
+			ben.GoOnline(t)
+			ben.WaitCommitted(t)
+			ben.WaitForText(t, "/articles/"+id, "If … fails, press the red button")
+			waittest.For(t, "the erasure of the late edit", func() (any, bool) {
+				stored, _ := ana.Store().Edit(edit)
+				return stored, stored == nil || len(stored.Mutations) == 0
+			})
+			apptest.AssertOmits(t, ana.Body(t, "/articles/"+id)+ana.Body(t, "/records/"+id+"/history"), "hunter22")
+		})
+	}
 }

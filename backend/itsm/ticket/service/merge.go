@@ -70,8 +70,8 @@ func requireMergeTarget(c *desk.GuardContext) (*record.Reason, error) {
 }
 
 // refuseMerge returns the reason why a ticket cannot be merged into another one, or nil. It refuses a merge cycle, the merge of an open
-// ticket into a resolved or closed one, and a target that is not a ticket, is archived, moved or at another site, or has a different
-// restriction. A missing target is accepted, because it may not be synced yet.
+// ticket into a resolved or closed one, and a target that is not a ticket, is archived, moved or at another site, has a different
+// restriction, or meets a MergeObstacle. A missing target is accepted, because it may not be synced yet.
 func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	for i := range mutations {
 		m := &mutations[i]
@@ -121,9 +121,17 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 				"ticket.mergeAcrossSites", "The two tickets belong to different sites. Move one to the other's site, then merge them.",
 			))
 		}
-		if hides, err := hidesOpenTicket(d, r, state, other); err != nil {
+		records := d.RecordsFrom(r)
+		if further := MergeTargets(records, other); len(further) > 0 {
+			other = further[len(further)-1].Ticket
+		}
+		if err := records.Err(); err != nil {
 			return nil, err
-		} else if hides {
+		}
+		if why := d.MergeObstacle(state, other); !why.IsZero() {
+			return refuse(why)
+		}
+		if hidesOpenTicket(d, state, other) {
 			return refuse(i18n.T(
 				"ticket.mergeTargetClosed",
 				"An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two.",
@@ -152,15 +160,34 @@ func archivedTargetMessage(records *desk.RecordCache, target *record.State) i18n
 }
 
 // hidesOpenTicket reports whether a merge would take an open ticket out of every queue, because the work on its target has ended.
-func hidesOpenTicket(d *desk.Desk, r record.Reader, state, target *record.State) (bool, error) {
-	records := d.RecordsFrom(r)
-	if further := MergeTargets(records, target); len(further) > 0 {
-		target = further[len(further)-1].Ticket
-	}
+func hidesOpenTicket(d *desk.Desk, state, target *record.State) bool {
 	ended := func(candidate *record.State) bool {
 		return candidate.Archived || desk.IsFinalPhaseName(d.Phase(candidate.Kind, candidate.Text(trait.FieldStatus)))
 	}
-	return ended(target) && !ended(state), records.Err()
+	return ended(target) && !ended(state)
+}
+
+// orderObstacle refuses to merge an order into anything but a repetition of it, because its requester would be told that it was approved
+// and fulfilled when the other ticket is.
+func orderObstacle(d *desk.Desk, duplicate, target *record.State) i18n.Text {
+	differs := func(field string) bool { return !duplicate.Shown(field).Equal(target.Shown(field)) }
+	ordered := []string{trait.FieldCaller, trait.FieldService, trait.FieldForm, trait.FieldAnswers, trait.FieldDescription}
+	switch {
+	case !d.Approvals().IsOrder(duplicate):
+	case !d.Approvals().IsOrder(target):
+		return i18n.T(
+			"ticket.mergeHidesOrder",
+			"{{.order}} needs its own approval or fulfilment, which {{.target}} cannot replace. Merge the other way round, or link them.",
+			"order", d.NumberOrTitle(duplicate), "target", d.NumberOrTitle(target),
+		)
+	case slices.ContainsFunc(ordered, differs):
+		return i18n.T(
+			"ticket.mergeTwoOrders",
+			"{{.order}} and {{.target}} are different orders, and each is approved and fulfilled on its own. Link them, or cancel one.",
+			"order", d.NumberOrTitle(duplicate), "target", d.NumberOrTitle(target),
+		)
+	}
+	return i18n.Text{}
 }
 
 // isReverseMerge reports whether an edit only merges two tickets that somebody else has meanwhile merged the other way round. Both

@@ -71,7 +71,7 @@ func ticketRules() desk.KindRules {
 	return desk.KindRules{
 		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, MergedInto: mergeTarget,
 		MergeField: ticket.FieldMergedInto, MergedFrom: MergedFrom, Due: NextDue, DefaultRestriction: defaultRestriction,
-		Together: []string{trait.FieldAssignee, ticket.FieldVisitStart, ticket.FieldVisitEnd},
+		Together: []string{trait.FieldAssignee, ticket.FieldVisitStart, ticket.FieldVisitEnd}, MergeObstacle: orderObstacle,
 	}
 }
 
