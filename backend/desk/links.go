@@ -189,11 +189,6 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 	return d.store.View(state.ID)
 }
 
-// holdsLink reports whether a link is stored on the record itself, rather than on the record at its other end.
-func holdsLink(state *record.State, wanted record.Link) bool {
-	return slices.Contains(record.LinksOf(state), wanted)
-}
-
 // isHeldByTarget reports whether a link between two records is stored on the second one, whichever side asks for it.
 func isHeldByTarget(d *Desk, from, to *record.State) bool {
 	return from != nil && to != nil && slices.ContainsFunc(d.hooks.linkHolders, func(holds func(from, to *record.State) bool) bool {

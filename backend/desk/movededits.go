@@ -80,7 +80,8 @@ func LateEditDrafts(d *Desk, old *record.State) ([]record.Draft, error) {
 	awaitsReview := map[record.ID]bool{}
 	for _, e := range late {
 		if !awaitsReview[e.Author] && isUncontested(d.Records(), old, e) {
-			drafts, refusal := d.RetryDrafts(Actor{Person: e.Author, Site: e.Space.Site()}, []*record.Edit{e}, ownCorrections(old, here, e)...)
+			author := Actor{Person: e.Author, Site: e.Space.Site()}
+			drafts, refusal := d.RetryDrafts(author, []*record.Edit{e}, ownCorrections(old, here, e)...)
 			if refusal == nil {
 				return drafts, err
 			}
@@ -110,7 +111,8 @@ func isUncontested(records *RecordCache, old *record.State, e *record.Edit) bool
 			return false
 		}
 		left, current := seen.Origin(m.Field), now.Origin(m.Field)
-		isAsSeen := len(seen.Shown(m.Field))+len(now.Shown(m.Field)) == 0 || current.When() == left.When() && slices.Contains(m.Seen, left.Edit)
+		isAsSeen := len(seen.Shown(m.Field))+len(now.Shown(m.Field)) == 0 ||
+			current.When() == left.When() && slices.Contains(m.Seen, left.Edit)
 		isOwn := current.Author == e.Author && current.When() != left.When()
 		isAnswered := slices.ContainsFunc(slices.Concat(now.Fields[trait.FieldReplies].Items, seen.Fields[trait.FieldReplies].Items),
 			func(reply record.Item) bool {

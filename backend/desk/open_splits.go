@@ -31,7 +31,8 @@ func reportOpenSplits(c *JobContext) (drafts []record.Draft, _ error) {
 		if shared.Own.Field == attachment.Field || !shared.Own.HasContent() || !shared.Other.HasContent() {
 			continue
 		}
-		restricted, open := lineage.Current(c.Reader, shared.Own.Holder, lineage.Conversion), lineage.Current(c.Reader, shared.Other.Holder, lineage.Conversion)
+		restricted := lineage.Current(c.Reader, shared.Own.Holder, lineage.Conversion)
+		open := lineage.Current(c.Reader, shared.Other.Holder, lineage.Conversion)
 		if !restricted.Space.IsRestricted() {
 			restricted, open = open, restricted
 		}

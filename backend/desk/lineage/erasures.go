@@ -85,7 +85,8 @@ func CopyingEdits(original, copied *record.State, step Step) []record.EditID {
 // values returns the unerased values that some edits have written to the field, and with withCurrent also those that only the record has.
 func (p Past) values(isWanted func(record.Origin) bool, withCurrent bool) (values []record.Value) {
 	for _, row := range p.History {
-		if row.Field == p.Field && row.Commit > 0 && row.Action != record.ActionRedact && isWanted(record.Origin{Edit: row.Edit, At: row.At}) {
+		if row.Field == p.Field && row.Commit > 0 && row.Action != record.ActionRedact &&
+			isWanted(record.Origin{Edit: row.Edit, At: row.At}) {
 			values = append(values, row.To)
 		}
 	}

@@ -82,7 +82,8 @@ func splitFiles(r record.Reader, from, to *record.State) (shared []Shared) {
 		for _, file := range owner.Fields[attachment.Field].Items {
 			id := CopiedEntryID(to.ID, file.ID)
 			if slices.ContainsFunc(to.Fields[attachment.Field].Items, func(item record.Item) bool { return item.ID == id }) {
-				shared = append(shared, Shared{Place{owner, attachment.Field, file.ID}, Copy{Place{to, attachment.Field, id}, Split, false}})
+				original, copied := Place{owner, attachment.Field, file.ID}, Place{to, attachment.Field, id}
+				shared = append(shared, Shared{original, Copy{Place: copied, Step: Split}})
 			}
 		}
 	}

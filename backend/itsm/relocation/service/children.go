@@ -110,7 +110,8 @@ func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent
 
 // namesCompanion reports whether a field refers to a record with which its own moves: a parent, a merge's target or a task's predecessor.
 func namesCompanion(kind, field string) bool {
-	return field == task.FieldFor || field == task.FieldAfter || field == ticket.FieldMergedInto || kind == asset.Asset && field == asset.FieldParent
+	return field == task.FieldFor || field == task.FieldAfter || field == ticket.FieldMergedInto ||
+		kind == asset.Asset && field == asset.FieldParent
 }
 
 // remapCompanions makes an arriving record refer to those with which it moves by their ids at the new site.

@@ -23,7 +23,8 @@ func AddMergeInfo(v *site.Services, state *record.State, view *TicketView) error
 	if into := v.Desk.MergedInto(state); into != (record.ID{}) {
 		linked := v.RecordSummary(into)
 		if view.Converted = conversion.IsFormer(state); view.Converted {
-			linked = v.RecordSummary(cmp.Or(lineage.Current(v.Desk.Views(), v.Desk.Records().Get(into), lineage.Conversion), &record.State{ID: into}).ID)
+			current := lineage.Current(v.Desk.Views(), v.Desk.Records().Get(into), lineage.Conversion)
+			linked = v.RecordSummary(cmp.Or(current, &record.State{ID: into}).ID)
 		}
 		view.MergedInto = &linked
 	}

@@ -69,8 +69,8 @@ func isRedundant(_ *desk.Desk, r record.Reader, e *record.Edit) (bool, error) {
 // of major incidents.
 func ticketRules() desk.KindRules {
 	return desk.KindRules{
-		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor,
-		MergeField: ticket.FieldMergedInto, Due: NextDue, DefaultRestriction: defaultRestriction,
+		IsTicket: true, ImportedWithTickets: true, KeepOpenField: ticket.FieldMajor, Due: NextDue, DefaultRestriction: defaultRestriction,
+		MergeField: ticket.FieldMergedInto, MergeObstacle: orderObstacle,
 		Together: []string{trait.FieldAssignee, ticket.FieldVisitStart, ticket.FieldVisitEnd},
 	}
 }

@@ -55,7 +55,8 @@ func returnMessages(c *desk.JobContext) ([]record.Draft, error) {
 		}
 		if target := records.Get(row.From.AsRef()); target != nil {
 			for _, holder := range append(MergeTargets(records, target), MergeTarget{Ticket: target}) {
-				drafts = append(drafts, messagesToReturn(records, holder.Ticket, endedMerge{c.State.ID, max(since, holder.Since), row.At})...)
+				merge := endedMerge{c.State.ID, max(since, holder.Since), row.At}
+				drafts = append(drafts, messagesToReturn(records, holder.Ticket, merge)...)
 			}
 		}
 		since = row.At
@@ -76,7 +77,8 @@ func messagesToReturn(records *desk.RecordCache, holder *record.State, merge end
 		if len(audience) == 0 && merge.since <= reply.When() && reply.When() < merge.until {
 			audience = []record.ID{holder.ID, merge.duplicate}
 			if reply.Value.AsNamed()[trait.ItemExternal].AsFlag() {
-				if audience = audience[1:]; IsParticipant(holder, reply.Author) || !IsParticipant(records.Get(merge.duplicate), reply.Author) {
+				audience = audience[1:]
+				if IsParticipant(holder, reply.Author) || !IsParticipant(records.Get(merge.duplicate), reply.Author) {
 					continue
 				}
 			}
@@ -115,13 +117,16 @@ func returnedReply(holder, to *record.State, reply record.Item, isOnlyTheirs boo
 		entry = map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemExternal: entry[trait.ItemExternal]}
 		maps.DeleteFunc(entry, func(_ string, value record.Value) bool { return len(value) == 0 })
 	}
-	mutations := []record.Mutation{{Op: record.OpAppend, Record: to.ID, Field: trait.FieldReplies, Item: reply.ID, By: reply.Author, On: reply.When()}}
+	mutations := []record.Mutation{{
+		Op: record.OpAppend, Record: to.ID, Field: trait.FieldReplies, Item: reply.ID, By: reply.Author, On: reply.When(),
+	}}
 	var ids []record.ID
 	text := entry[trait.ItemText].AsText()
 	for _, file := range entryfile.Of(holder).Files(reply.ID) {
 		ids, text = append(ids, file.ID), strings.ReplaceAll(text, attachment.Path(holder.ID, file.ID), attachment.Path(to.ID, file.ID))
 		mutations = append(mutations, record.Mutation{
-			Op: record.OpAppend, Record: to.ID, Field: attachment.Field, Item: file.ID, Value: file.Value(), By: reply.Author, On: reply.When(),
+			Op: record.OpAppend, Record: to.ID, Field: attachment.Field, Item: file.ID, Value: file.Value(),
+			By: reply.Author, On: reply.When(),
 		})
 	}
 	entry[trait.ItemText], entry[entryfile.ItemFiles] = record.Text(text), entryfile.List(ids)

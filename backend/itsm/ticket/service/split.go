@@ -112,7 +112,7 @@ func splitCreation(records *desk.RecordCache, actor desk.Actor, holder *record.S
 	if m.Value.AsNamed()[trait.ItemMailed].AsFlag() || len(c.Fields[ticket.FieldChannel]) == 0 {
 		c.Fields[ticket.FieldChannel] = record.Text("email")
 	}
-	party := lineage.Current(records.Reader(), records.Get(cmp.Or(append(ticket.AudienceOf(holder.ID, m.Item), holder.ID)...)), lineage.Conversion)
+	party := lineage.Current(records, records.Get(cmp.Or(append(ticket.AudienceOf(holder.ID, m.Item), holder.ID)...)), lineage.Conversion)
 	switch {
 	case m.isNote, party == nil:
 		c.Fields[trait.FieldCaller] = record.Ref(actor.Person)
