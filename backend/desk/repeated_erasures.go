@@ -38,8 +38,10 @@ type committedErasure struct {
 // mayShareErased reports whether a record has copied content, or erased content that a split may have copied.
 func mayShareErased(d *Desk, state *record.State) bool {
 	for name, field := range state.Fields {
-		isErased := func(item record.Item) bool { return bytes.Contains(item.Value, []byte(record.Removed)) }
-		if slices.Contains(lineageFields, name) || state.Shown(name).Equal(erasedText) || slices.ContainsFunc(field.Items, isErased) {
+		isConcerned := func(item record.Item) bool {
+			return bytes.Contains(item.Value, []byte(record.Removed)) || trait.ReturnedWith(item.Value) != record.ID{}
+		}
+		if slices.Contains(lineageFields, name) || state.Shown(name).Equal(erasedText) || slices.ContainsFunc(field.Items, isConcerned) {
 			return true
 		}
 	}

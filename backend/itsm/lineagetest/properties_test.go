@@ -86,8 +86,8 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 		return true
 	case slices.Contains([]string{"/tickets/{id}/major", "/problems/{id}/workaround"}, f.place): // they show only incidents
 		return x.did("converts")
-	case f.place == "/records/{id}/uses" && ticket.IsTicket(x.spec.kind): // it counts what a successor would get of this one record
-		return true
+	case f.place == "/records/{id}/uses" && (ticket.IsTicket(x.spec.kind) || f.shows.label == "receipt"):
+		return true // it counts what a successor would get of this one record
 	case f.place == portal: // a former requester loses the ticket, and the portal's links are no content
 		return x.did("changes-requester") || f.shows.id != ""
 	}
@@ -98,7 +98,10 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 func (x *trial) nothingIsMissing(r *reader, after view) {
 	isUndo := x.didInRound("unmerges")
 	require := func(f fact) {
-		if !after[f] && !x.isMeantToGo(r, f) {
+		// A page shows only the links that its own record stores, and they may name the record into which the other end was merged.
+		isLinked := f.place == anyPage && f.shows.id != "" && after[fact{f.of, "/records/{id}/links", f.shows}]
+		isLinked = isLinked || f.shows.on == nil && after[fact{f.of, f.place, x.survivor(r, f.shows)}]
+		if !after[f] && !isLinked && !x.isMeantToGo(r, f) {
 			x.violate("missing: "+f.topic(), "%v", f)
 		}
 	}

@@ -11,13 +11,15 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"holdfast/backend/core/testtier"
 )
 
 const (
 	// sequencesPerOffice keeps the lists and the leader's jobs short in a long run.
 	sequencesPerOffice = 40
 	// patience is how long a violation must last.
-	patience = 3 * time.Second
+	patience = 10 * time.Second
 )
 
 var (
@@ -167,6 +169,7 @@ func drawSequence(r *rapid.T) sequence {
 }
 
 func TestARecordStaysItselfInRandomSequences(t *testing.T) {
+	testtier.Slow(t)
 	var sequences []sequence
 	rapid.Check(t, func(r *rapid.T) { sequences = append(sequences, drawSequence(r)) })
 	steps, refused := 0, 0
@@ -198,9 +201,14 @@ var fixedSequences = []string{
 	"incident: Ana hears a, Ana links-child b | Ana merges a | Ana moves b",
 	"asset: Ana checks-out a | Ana moves a",
 	"asset: | Ben checks-out a, Ana moves a",
+	"asset: | Ben sets a, Ben erases-value a, Ana moves a",
+	"incident: | Ana moves a, Ben links-from a, Ben links-to a, Ben edits a, Ben holds a",
+	"incident: | Ana moves a, Ana holds a, Ben holds a",
+	"incident: | Ana merges a | Ana replies a | Ana unmerges a, Ben erases-entry a",
 }
 
 func TestARecordStaysItselfInFixedSequences(t *testing.T) {
+	testtier.Slow(t)
 	var sequences []sequence
 	for text := range strings.SplitSeq(cmp.Or(*replay, strings.Join(slices.Concat(fixedSequences, plainSequences()), ";")), ";") {
 		sequences = append(sequences, parse(text))

@@ -2,6 +2,7 @@ package service
 
 import (
 	"bytes"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -95,17 +96,27 @@ func messagesToReturn(records *desk.RecordCache, holder *record.State, merge end
 			if !desk.HasAllEntries(lineage.Whole(records, to), copied[:1]) {
 				drafts = append(drafts, desk.SystemDraft(to.Space, desk.ActionCopyEntries, copied))
 			}
-		}
-		if len(separated) > 0 && len(separated) == len(audience) {
-			entry := maps.Clone(trait.Retraction(reply.ID).AsNamed())
-			entry[trait.ItemReturned] = record.Ref(separated[0].ID)
-			drafts = append(drafts, desk.SystemDraft(holder.Space, desk.ActionCopyEntries, []record.Mutation{{
-				Op: record.OpAppend, Record: holder.ID, Field: trait.FieldReplies, Item: uuid.NewSHA1(reply.ID, []byte(trait.ItemReturned)),
-				Value: record.Named(entry), By: reply.Author, On: reply.When().Add(time.Millisecond),
-			}}))
+			if mark := returnMark(holder, to, reply, len(separated) == len(audience)); !desk.HasAllEntries(holder, mark) {
+				drafts = append(drafts, desk.SystemDraft(holder.Space, desk.ActionCopyEntries, mark))
+			}
 		}
 	}
 	return drafts
+}
+
+// returnMark returns the mutation by which an erasure of a reply finds its copy. It is a retraction, which nobody sees: of the reply if
+// that has left the ticket, and otherwise of itself.
+func returnMark(holder, to *record.State, reply record.Item, hasLeft bool) []record.Mutation {
+	id := uuid.NewSHA1(reply.ID, fmt.Append(nil, trait.ItemReturned, to.ID, hasLeft))
+	entry := trait.Retraction(id).AsNamed()
+	if hasLeft {
+		entry = trait.Retraction(reply.ID).AsNamed()
+	}
+	entry[trait.ItemReturned] = record.Ref(to.ID)
+	return []record.Mutation{{
+		Op: record.OpAppend, Record: holder.ID, Field: trait.FieldReplies, Item: id, Value: record.Named(entry),
+		By: reply.Author, On: reply.When().Add(time.Millisecond),
+	}}
 }
 
 // returnedReply returns the mutations that copy a reply and then its files to another ticket. One that others have received too keeps
