@@ -109,7 +109,8 @@ func mergeEditsIn(rows []record.Change) (edits []record.EditID) {
 // the duplicate again.
 func carryOverLateEdit(c *JobContext) (drafts []record.Draft, _ error) {
 	duplicate := c.State
-	if !isMerged(duplicate) || duplicate.IsInTransit() || duplicate.Text(succession.FieldCarried) == "" {
+	if !isMerged(duplicate) || duplicate.IsInTransit() || duplicate.Text(succession.FieldCarried) == "" ||
+		slices.ContainsFunc(c.Desk.tentative(duplicate.ID), isErasure) { // it would take the survivor's own value with it
 		return nil, nil
 	}
 	var carried []record.EditID

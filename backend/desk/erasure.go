@@ -271,3 +271,5 @@ func (d validator) checkErasable(op string, state *record.State, m *record.Mutat
 	}
 	return fault.New(fault.Invalid, op, nothingToEraseMessage)
 }
+
+func isErasure(e *record.Edit) bool { return e.Action == record.ActionRedact }

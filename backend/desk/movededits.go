@@ -65,7 +65,7 @@ func seenAfterMove(old, here *record.State, m *record.Mutation) []record.EditID 
 // and their later edits stay parked for review.
 func LateEditDrafts(d *Desk, old *record.State) ([]record.Draft, error) {
 	here, err := lineage.Follow(d.Views(), old, lineage.Move)
-	if err != nil || here == old || d.spaces == nil || len(d.tentative(old.ID)) > 0 { // a later edit may erase what this one wrote
+	if err != nil || here == old || d.spaces == nil || slices.ContainsFunc(d.tentative(old.ID), isErasure) { // it may concern a late edit
 		return nil, err
 	}
 	var late []*record.Edit
@@ -124,12 +124,13 @@ func isUncontested(records *RecordCache, old *record.State, e *record.Edit) bool
 }
 
 // ownCorrections returns the values with which a late edit replaces those of its author's previous late edit. That one has another id at
-// the new site, so the two would otherwise conflict.
+// the new site, so the two would otherwise conflict. A text merges by its base instead.
 func ownCorrections(old, here *record.State, e *record.Edit) (values []record.Pair) {
 	for _, m := range e.Mutations {
 		wasLateToo := func(seen record.EditID) bool { return seen.Device == e.ID.Device && seen != old.Origin(m.Field).Edit }
 		held := here.Fields[m.Field].Values
-		if m.Op != record.OpRemove && len(held) == 1 && held[0].Author == e.Author && held[0].Edit != here.Created.Edit &&
+		if m.Op == record.OpSet && len(held) == 1 && held[0].Author == e.Author && held[0].Edit != here.Created.Edit &&
+			len(held[0].Merged) == 0 &&
 			slices.ContainsFunc(m.Seen, wasLateToo) {
 			values = append(values, record.Pair{Field: m.Field, Value: m.Value})
 		}

@@ -306,13 +306,17 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 
 // withEarlierRecords adds to the keys of a reference the records that continue in them, so that a record keeps its dependants.
 func withEarlierRecords(v *Services, kind *record.Kind, facet string, keys []string) []string {
-	if field, _ := kind.Field(facet); field.Type != record.TypeRef && field.Type != record.TypeLink || facet == conversion.FieldMergedInto {
+	field, _ := kind.Field(facet)
+	if field.Type != record.TypeRef && field.Type != record.TypeLink || facet == conversion.FieldMergedInto {
 		return keys
 	}
-	records := v.Desk.Records()
+	records, steps := v.Desk.Records(), lineage.Any
+	if field.Meaning == record.Binding { // it does not pass to a survivor
+		steps &^= lineage.RecordMerge
+	}
 	for _, key := range keys {
 		id, _ := uuid.Parse(key) // no record has the zero id
-		for _, member := range lineage.Family(records, records.Get(id), lineage.Same|lineage.TicketMerge) {
+		for _, member := range lineage.Family(records, records.Get(id), steps) {
 			if member.ID != id {
 				keys = append(keys, member.ID.String())
 			}
