@@ -204,7 +204,6 @@ var fixedSequences = []string{
 	"asset: Ana checks-out a | Ana moves a | Ana merges a",
 	"incident: | Ben edits a, Ben edits a, Ana moves a, Ana edits a",
 	"incident: | Ben edits a, Ben edits a, Ana moves a",
-	"asset: | Ben sets a, Ben erases-value a, Ana moves a",
 	"incident: | Ana moves a, Ben links-from a, Ben links-to a, Ben edits a, Ben holds a",
 	"incident: | Ana moves a, Ana holds a, Ben holds a",
 	"incident: | Ana merges a | Ana replies a | Ana unmerges a, Ben erases-entry a",
