@@ -111,9 +111,7 @@ func (t *Table) isEvident(ranked []*suggestion, named []string) bool {
 		isNamed := slices.Contains(named, other.Kind) && 2*other.certainColumns() > count
 		return other.namesRecords() && (isNamed || other.rivals(best))
 	}
-	// A name with an address may be a place or a company as well as a person.
-	fitsWell := best.tells() || count > 1 && (best.Kind != identity.Person || count > 3)
-	return slices.Contains(named, best.Kind) || fitsWell && !slices.ContainsFunc(ranked[1:], isRival)
+	return slices.Contains(named, best.Kind) || (count > 1 || best.tells()) && !slices.ContainsFunc(ranked[1:], isRival)
 }
 
 // tells reports whether a suggestion has a field that is typical of its kind.

@@ -78,8 +78,8 @@ func TestConsumablesBecomeSuppliesAndAreCountedOnce(t *testing.T) {
 func TestAnUncertainKindIsAskedFor(t *testing.T) {
 	p := apptest.New(t)
 	const file = "Name,Address,City\nDepot,1 Mill Lane,Lyon\n"
-	open := p.ImportDetected(t, file)
-	var asked []string
+	open := p.PlanFile(t, "table.csv", file)
+var asked []string
 	for _, question := range open.Table.Questions {
 		if question.Answer == "" {
 			asked = append(asked, question.About)
