@@ -45,7 +45,8 @@ type heldLink struct {
 	stored record.Link
 }
 
-func heldLinks(records *RecordCache, state *record.State) (links []heldLink) {
+// heldLinks returns the links of a record. holders are looked at even if the lists, which may lag, know of no link from them.
+func heldLinks(records *RecordCache, state *record.State, holders ...record.ID) (links []heldLink) {
 	family, current := lineage.Family(records, state, linkSteps), lineage.Current(records, state, linkSteps)
 	isMember := func(id record.ID) bool {
 		return slices.ContainsFunc(family, func(member *record.State) bool { return member.ID == id })
@@ -70,7 +71,9 @@ func heldLinks(records *RecordCache, state *record.State) (links []heldLink) {
 		}
 	}
 	for _, member := range family {
-		for _, id := range records.desk.backlinks(member.ID) {
+		listed := records.desk.backlinks(member.ID)
+		unlisted := slices.DeleteFunc(slices.Clone(holders), func(id record.ID) bool { return slices.Contains(listed, id) })
+		for _, id := range append(unlisted, listed...) {
 			other := records.Get(id)
 			if other == nil || other.Archived || isMember(id) || !holdsLinks(other) {
 				continue
@@ -170,7 +173,7 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 	}
 	records := d.Records()
 	current := cmp.Or(lineage.Current(records, records.Get(to), linkSteps), &record.State{ID: to})
-	for _, held := range heldLinks(records, state) {
+	for _, held := range heldLinks(records, state, to) {
 		if held.shown != (Linked{as, to}) && held.shown != (Linked{as, current.ID}) {
 			continue
 		}

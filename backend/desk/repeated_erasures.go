@@ -2,6 +2,7 @@ package desk
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"holdfast/backend/desk/lineage"
@@ -59,8 +60,14 @@ func repeatErasures(c *JobContext) (drafts []record.Draft, _ error) {
 	if c.Desk.spaces == nil || !mayShareErased(c.Desk, c.State) {
 		return nil, nil
 	}
-	records := c.Desk.RecordsFrom(c.Reader)
-	for _, source := range lineage.Sources(records, c.State) {
+	// The histories are read first, because an erasure must not be judged by a record from before it.
+	earlier, records := c.Desk.RecordsFrom(c.Reader), c.Desk.RecordsFrom(c.Reader)
+	sources := lineage.Sources(earlier, c.State)
+	for _, source := range sources {
+		historyOf(records, source)
+	}
+	for _, source := range sources {
+		source = cmp.Or(records.Get(source.ID), source)
 		for _, erasure := range erasuresOf(records, source) {
 			erased := lineage.Place{Holder: source, Field: erasure.Field, Item: erasure.Item}
 			copies := lineage.CopiesOf(records, erased)
@@ -78,7 +85,7 @@ func repeatErasures(c *JobContext) (drafts []record.Draft, _ error) {
 			}
 		}
 	}
-	return drafts, records.Err()
+	return drafts, cmp.Or(earlier.Err(), records.Err())
 }
 
 func erasesTheSame(a, b *record.Mutation) bool {

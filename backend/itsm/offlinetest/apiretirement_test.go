@@ -80,8 +80,8 @@ func (x *trial) meetRetirement(s step, retirement, button string) {
 	if retirement == "moves" {
 		current = x.awaitArrival()
 	}
-	stands := true // a decision that arrives before a move goes along with the ticket
-	if retirement != "moves" || !isDecidedFirst {
+	stands := true // a decision goes along with a moved ticket, unless it comes late from a phone
+	if retirement != "moves" || !isDecidedFirst && s.by == dora {
 		c := x.onlyCardOf(x.order...)
 		if retirement == "merges" && !strings.Contains(c.Reason.Sentence, "Cem merged it into") {
 			x.t.Errorf("the card does not name the merge: %v", c)

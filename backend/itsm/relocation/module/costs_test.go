@@ -1,6 +1,8 @@
 package module_test
 
 import (
+	"net/mail"
+	"slices"
 	"testing"
 	"time"
 
@@ -8,6 +10,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/record"
 	financeservice "holdfast/backend/itsm/finance/service"
 )
 
@@ -24,7 +27,9 @@ func TestAMoveDepreciatesOnceAndAdjustsNoClosedMonth(t *testing.T) {
 	p.Settle(t)
 	apptest.Post[any](t, p, "/finance/months/2026-01/close", fields{})
 	here := move(t, p, "PAR", server)
-	waittest.True(t, "the link to follow", func() bool { return len(p.Desk().Records().LinkedAs("", uuid.MustParse(here))) == 1 })
+	waittest.True(t, "the link to follow", func() bool {
+		return slices.Contains(record.LinksOf(p.Record(t, mail.String())), record.Link{As: "depends_on", To: uuid.MustParse(here)})
+	})
 	p.Settle(t)
 	for _, month := range []string{"2026-01", "2026-02", "2026-03"} {
 		costs := apptest.Get[financeservice.CostOverview](t, p, "/finance/costs?month="+month)
