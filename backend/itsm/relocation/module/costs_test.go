@@ -1,7 +1,6 @@
 package module_test
 
 import (
-	"net/mail"
 	"slices"
 	"testing"
 	"time"
