@@ -56,6 +56,7 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"build/bench/bench.go", "holdfast/frontend"},
 	{"sync/syncer/sight.go", "golang.org/x/net/ipv4"},
 	{"backend/exchange/imports/source.go", "github.com/xuri/excelize/v2"},
+	{"backend/exchange/imports/source.go", "codeberg.org/readeck/go-readability/v2"},
 	{"sync/discovery/nearby.go", "holdfast/backend/engine/record"},
 	{"sync/sim/sim.go", "math/rand"},
 	{"backend/desk/desk.go", "holdfast/backend/itsm/governance"},
