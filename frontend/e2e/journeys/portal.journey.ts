@@ -118,7 +118,8 @@ journey('on a phone, one user reports, orders and acknowledges, and another appr
     await expect(eva.getByRole('link', { name: 'Clear a scanner jam' })).toBeVisible();
     await expect(eva.getByRole('link', { name: 'Request an account for a new starter' })).toBeVisible();
     await eva.getByRole('link', { name: 'Report an issue' }).click();
-    await expect(eva.getByText('paste or drop')).toBeVisible(); // the scripts have started
+    await eva.waitForURL(`${device.portal}report*`); // waits for the load event, by which the scripts have started
+    await expect(eva.getByText('paste or drop')).toBeVisible();
     await eva.getByLabel('Summary of the issue').fill('Scanner jams');
     await eva.goto(`${device.portal}report`);
     await expect(eva.getByRole('status')).toHaveText('1 suggested article is listed below.');
