@@ -162,7 +162,9 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		reason, err = d.desk.Restrictions().validate(r, e.Author, e.Mutations)
 	}
 	if err == nil && reason == nil {
-		reason, err = d.desk.refuseEditOfMoved(r, e.Author, e.Mutations)
+		if reason, err = d.desk.refuseEditOfMoved(r, e.Author, e.Mutations); reason != nil && d.onlyEditsErased(r, e) {
+			reason = nil
+		}
 	}
 	if err == nil && reason == nil {
 		reason, err = d.desk.Approvals().refuseLateVote(r, e)

@@ -26,7 +26,7 @@ func (d *Decider) reconcileMerges(r record.Reader, state *record.State, mutation
 		case m.Record != state.ID:
 		case isDuplicate && (m.Op == record.OpArchive || m.Op == record.OpRestore):
 			m.Seen = slices.Concat(m.Seen, state.SeenAll())
-		case isDuplicate && m.Op == record.OpSet:
+		case isDuplicate && m.Op == record.OpSet && !isLateBesideValue(state, m): // an undo shows the conflict
 			m.Seen = slices.Concat(m.Seen, state.SeenIn(m.Field))
 		case isDuplicate:
 			state.FillSeen(m)
@@ -38,6 +38,12 @@ func (d *Decider) reconcileMerges(r record.Reader, state *record.State, mutation
 			}
 		}
 	}
+}
+
+// isLateBesideValue reports whether a mutation of a merged record meets a value that a person entered before the merge.
+func isLateBesideValue(duplicate *record.State, m *record.Mutation) bool {
+	return isMerged(duplicate) && len(duplicate.Shown(m.Field)) > 0 && !slices.Contains(unmergedFields, m.Field) &&
+		duplicate.Origin(m.Field).Author != record.ID{}
 }
 
 // retargeted returns a reference or link like value, but to another record.

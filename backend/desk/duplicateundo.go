@@ -79,6 +79,9 @@ func (c *RecordCache) Unmerging(duplicate *record.State, undoing string) iter.Se
 		var holders []record.ID
 		if last != nil && last.ID != c.Successor(duplicate.ID, succession.Everything) { // otherwise they have been merged again
 			holders = append(c.desk.AwaitingSuccessor(last, succession.Everything), duplicate.ID, id)
+			if slices.Contains(c.desk.NamedInTexts(), duplicate.Kind) { // the survivor may have borne the duplicate's name
+				holders = append(holders, c.desk.AwaitingSuccessor(duplicate, succession.Everything)...)
+			}
 		}
 		// In a chain, the references have to return to the survivor first.
 		isDone := survivor == nil || len(survivor.Texts(succession.FieldUndoing)) == 0 || isUndoing(survivor, duplicate.ID)
@@ -143,7 +146,7 @@ func (c *RecordCache) unmergedParts(holder, duplicate, survivor *record.State) (
 			}
 			groups = append(groups, returned)
 		default:
-			groups = append(groups, c.returnedReference(holder, field, byField[field.Name], duplicate))
+			groups = append(groups, c.returnedReference(holder, field, byField[field.Name], duplicate, survivor))
 		}
 	}
 	return groups
@@ -165,15 +168,19 @@ func (c *RecordCache) historyAtAllSites(state *record.State) []record.Change {
 	return append(earlier, slices.DeleteFunc(rows, arrives)...)
 }
 
-// returnedReference points a single-valued field at the duplicate again, if only merges and renames have changed it since it did.
+// returnedReference gives a single-valued field the value again with which it meant the duplicate, or did not, if only merges and renames
+// have changed that. A rename does so while the survivor bears a name that a late edit gave the duplicate.
 func (c *RecordCache) returnedReference(
-	holder *record.State, field *record.Definition, rows []record.Change, duplicate *record.State,
+	holder *record.State, field *record.Definition, rows []record.Change, duplicate, survivor *record.State,
 ) (returned []record.Mutation) {
+	belongs := false
 	for _, row := range rows {
+		means, isRename := c.desk.means(holder, field, row.To, duplicate), row.Action == actionFollowRename
+		isOfSurvivor := isRename && (c.desk.means(holder, field, row.From, survivor) || c.desk.means(holder, field, row.To, survivor))
 		switch {
-		case !KeepsMeaning(row.Author, row.Action), c.desk.means(holder, field, row.To, duplicate):
-			returned = nil
-		case row.Action == actionFollowMerge && c.desk.means(holder, field, row.From, duplicate):
+		case !KeepsMeaning(row.Author, row.Action), means == belongs, !isOfSurvivor && (means || isRename && returned == nil):
+			belongs, returned = means, nil
+		case returned == nil:
 			returned = []record.Mutation{holder.SetMutation(field.Name, row.From)}
 		}
 	}
@@ -280,7 +287,7 @@ func (d *Desk) reversal(state *record.State, rows []record.Change, edits []recor
 			before[at], order = row.From, append(order, at)
 		}
 	}
-	kept := d.irreversibleAmounts(state, rows, edits)
+	kept := append(d.irreversibleAmounts(state, rows, edits), d.continuedDecision(state, rows, edits)...)
 	for _, at := range order {
 		value, isDue := before[at]
 		delete(before, at)
@@ -296,4 +303,19 @@ func (d *Desk) reversal(state *record.State, rows []record.Change, edits []recor
 		}
 	}
 	return mutations
+}
+
+// continuedDecision returns a record's status and the fields that are decided together, if some edits have brought that status and others
+// have written one of those fields since. Taking back only a part would leave a borrower without a loan.
+func (d *Desk) continuedDecision(state *record.State, rows []record.Change, edits []record.EditID) []string {
+	together := d.RulesOf(state.Kind).Together
+	brought := slices.IndexFunc(rows, func(row record.Change) bool {
+		return row.Field == trait.FieldStatus && slices.Contains(edits, row.Edit)
+	})
+	if brought < 0 || !slices.ContainsFunc(rows[brought:], func(row record.Change) bool {
+		return slices.Contains(together, row.Field) && !slices.Contains(edits, row.Edit) && !KeepsMeaning(row.Author, row.Action)
+	}) {
+		return nil
+	}
+	return append(slices.Clip(together), trait.FieldStatus)
 }

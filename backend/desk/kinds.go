@@ -29,7 +29,7 @@ func BuiltIn() Module {
 		Actions:          map[string]SystemAction{record.ActionRedact: {IsObsolete: isErasureRepeated}},
 
 		Jobs: []Job{
-			{MayHaveWork: hasRescuedText, Propose: eraseLateCopies}, {MayHaveWork: hasCopyingNotes, Propose: eraseCopyingNotes},
+			{MayHaveWork: mayHaveLateCopies, Propose: eraseLateCopies}, {MayHaveWork: hasCopyingNotes, Propose: eraseCopyingNotes},
 			{MayHaveWork: mayQuoteErased, Propose: requestErasureReviews},
 			{MayHaveWork: mayShareErased, Propose: repeatErasures}, {MayHaveWork: mayHaveOpenSplit, Propose: reportOpenSplits},
 		},

@@ -12,6 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/record/textmerge"
 	"holdfast/backend/engine/trait"
@@ -22,21 +23,32 @@ import (
 const itemErasedField = "erased_field"
 
 // keepErased prevents mutations from bringing back a text that was erased without their author's knowledge. It turns such a mutation into
-// a note with the lines that the author added. Where those cannot be told from the rest, it returns the reason to park the edit.
-func (d *Decider) keepErased(state *record.State, e *record.Edit, mutations []record.Mutation) *record.Reason {
-	for i, m := range mutations {
-		if m.Record != state.ID || e.Author == (record.ID{}) || len(d.erasedFields(state, &m)) == 0 {
-			continue
+// a note with the lines that the author added, and omits one that only empties the text. Where those lines cannot be told from the rest,
+// it returns the reason to park the edit.
+func (d *Decider) keepErased(state *record.State, e *record.Edit, mutations []record.Mutation) ([]record.Mutation, *record.Reason) {
+	kept := make([]record.Mutation, 0, len(mutations))
+	for _, m := range mutations {
+		switch list := d.desk.rescueList(state.Kind); {
+		case m.Record != state.ID || e.Author == (record.ID{}) || len(d.erasedFields(state, &m)) == 0:
+			kept = append(kept, m)
+		case m.Op == record.OpText && m.Value.AsText() == "":
+		case m.Op == record.OpTransition, len(m.Base) == 0, len(m.Base.AsNamed()) > 0, list == "",
+			list != trait.FieldNotes && m.Op != record.OpText: // without a note, the history would show any other value than a text's
+			return mutations, record.NewReason(ReasonErased, erasedMeanwhile, nil)
+		default:
+			kept = append(kept, d.rescuingNote(e, state, record.Pair{Field: m.Field, Value: m.Value}, m.Base))
 		}
-		// Without a note, the history would show the value of any other mutation than a text's.
-		list := d.desk.rescueList(state.Kind)
-		if m.Op == record.OpTransition || len(m.Base) == 0 || len(m.Base.AsNamed()) > 0 || list == "" ||
-			list != trait.FieldNotes && m.Op != record.OpText {
-			return record.NewReason(ReasonErased, erasedMeanwhile, nil)
-		}
-		mutations[i] = d.rescuingNote(e, state, record.Pair{Field: m.Field, Value: m.Value}, m.Base)
 	}
-	return nil
+	return kept, nil
+}
+
+// onlyEditsErased reports whether all that an edit writes is based on texts that were erased since. keepErased makes notes of it, which
+// follow a moved record.
+func (d *Decider) onlyEditsErased(r record.Reader, e *record.Edit) bool {
+	return !slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+		state, _ := r.Committed(m.Record)
+		return !isAllowedAfterMove(&m) && (state == nil || m.Op == record.OpTransition || len(d.erasedFields(state, &m)) == 0)
+	})
 }
 
 // rescueList returns the list that keeps what people add to an erased text of a kind, or "" if it has none.
@@ -123,8 +135,15 @@ func withoutErased(mutations []record.Mutation) (rest []record.Mutation) {
 	return rest
 }
 
-// erasedFields returns the fields in which a mutation's text is based on one that a person has erased since.
+// erasedFields returns the fields in which a mutation's text is based on one that a person has erased since, also at a site to which
+// the record has moved.
 func (d *Decider) erasedFields(state *record.State, m *record.Mutation) (fields []string) {
+	if here, _ := lineage.Next(d.desk.store, state, lineage.Move); here != nil && (m.Op == record.OpText || m.Op == record.OpSet) {
+		followed := *m
+		if followed.Seen = seenAfterMove(state, here, m); len(m.Base) > 0 && len(d.erasedFields(here, &followed)) > 0 {
+			return []string{m.Field}
+		}
+	}
 	if (m.Op == record.OpText || m.Op == record.OpSet) && d.missedErasure(state, m) {
 		return []string{m.Field}
 	}
@@ -161,7 +180,8 @@ func (d *Decider) missedErasure(state *record.State, m *record.Mutation) bool {
 		return (slices.Contains(m.Seen, id) || m.From == shownMark+id.String()) && (len(value) > 0 || len(m.Base) == 0)
 	}
 	values, sawNothing := state.Fields[m.Field].Values, len(m.Seen)+len(m.Base) == 0 && !strings.HasPrefix(m.From, shownMark)
-	if sawNothing || len(values) == 0 || saw(values[0].Edit, values[0].Value) || m.Value.AsText() == "" {
+	hasText := m.Value.AsText() != "" || m.Op == record.OpText && m.Base.AsText() != ""
+	if sawNothing || len(values) == 0 || saw(values[0].Edit, values[0].Value) || !hasText {
 		return false
 	}
 	if values[0].Value.AsText() == record.Removed { // the erasure may be too new for the history
@@ -203,8 +223,7 @@ func addedLines(erased, edited string) string {
 		}
 		for word := range strings.FieldsSeq(line.Text) {
 			word = strings.TrimFunc(word, unicode.IsPunct)
-			isPlain := !strings.ContainsFunc(word, func(r rune) bool { return !unicode.IsLetter(r) })
-			if word != "" && (line.Change == textmerge.Removed || !isPlain && len(word) >= secretBytesMin) {
+			if word != "" && (line.Change == textmerge.Removed || lineage.MayBeSecret(word)) {
 				secrets = append(secrets, strings.ToLower(word))
 			}
 		}
@@ -212,7 +231,8 @@ func addedLines(erased, edited string) string {
 	return strings.TrimSpace(wordPattern.ReplaceAllStringFunc(strings.Join(added, "\n"), func(word string) string {
 		lower := strings.ToLower(word)
 		if slices.ContainsFunc(secrets, func(secret string) bool {
-			return secret == strings.TrimFunc(lower, unicode.IsPunct) || len(secret) >= secretBytesMin && strings.Contains(lower, secret)
+			return secret == strings.TrimFunc(lower, unicode.IsPunct) ||
+				len(secret) >= lineage.SecretBytesMin && strings.Contains(lower, secret)
 		}) {
 			return "…"
 		}
@@ -220,17 +240,22 @@ func addedLines(erased, edited string) string {
 	}))
 }
 
-// secretBytesMin is the length from which an erased word is also masked as a part of another one.
-const secretBytesMin = 4
-
 var wordPattern = regexp.MustCompile(`\S+`)
 
-func hasRescuedText(d *Desk, state *record.State) bool { return len(d.rescuedTexts(state)) > 0 }
+// mayHaveLateCopies reports whether an edit may have met an erasure in a record.
+func mayHaveLateCopies(d *Desk, state *record.State) bool {
+	for name := range state.Fields {
+		if state.Shown(name).Equal(erasedText) {
+			return true
+		}
+	}
+	return len(d.rescuedTexts(state)) > 0
+}
 
 // eraseLateCopies proposes to erase a field's past again if an edit has arrived since that was parked or turned into a note. That
 // edit's payload still holds the erased text.
 func eraseLateCopies(c *JobContext) (drafts []record.Draft, err error) {
-	if !hasRescuedText(c.Desk, c.State) && !hasParkedEdits(c.Desk, c.State.ID) {
+	if !mayHaveLateCopies(c.Desk, c.State) && !hasParkedEdits(c.Desk, c.State.ID) {
 		return nil, nil
 	}
 	rows, _ := c.Desk.History(c.State.ID)
@@ -270,11 +295,16 @@ func hasParkedEdits(d *Desk, id record.ID) bool {
 // markParkedCopies sets due for those of its fields whose erased text a parked edit may repeat, even one that has been settled.
 func markParkedCopies(c *JobContext, rows []record.Change, due map[string]bool) error {
 	mark := func(e *record.Edit, _ *record.Outcome) {
+		copied := record.CopyIn(e.Mutations, c.State.ID)
 		for _, m := range withoutErased(e.Mutations) {
-			if m.Record != c.State.ID {
-				continue
+			var stale []string
+			isIntact := func(row record.Change) bool { return row.Field == m.Field && row.To.Equal(m.Value) }
+			if m.Record == c.State.ID {
+				stale = c.Desk.Decider().erasedFields(c.State, &m)
+			} else if m.Record == copied && len(m.Value) > 0 && !slices.ContainsFunc(rows, isIntact) {
+				stale = []string{m.Field}
 			}
-			for _, field := range c.Desk.Decider().erasedFields(c.State, &m) {
+			for _, field := range stale {
 				if _, wasErased := due[field]; wasErased {
 					due[field] = true
 				}

@@ -46,19 +46,25 @@ func NameIn(d *Desk, target *record.State, text string) string {
 	return text
 }
 
-// textsNaming returns a test for those texts in the field of q that name target.
+// textsNaming returns a test for those texts in the field of q that name target. No text follows the rename of a retired record, so its
+// former names count too, unless another record has them now.
 func textsNaming(d *Desk, table *query.Table, q query.Referral, target *record.State) func(string) bool {
 	name, _ := d.nameInTexts(target)
-	texts := map[string]bool{}
+	keys, texts := []string{reference.Key(name)}, map[string]bool{}
+	for _, tenure := range d.names.OfRecord(target) {
+		if tenure.To != 0 && succession.IsRetired(target) && !isBorneByOther(d, target, &record.Definition{Target: target.Kind}, tenure) {
+			keys = append(keys, tenure.Key)
+		}
+	}
 	q.Matches = func(text string) bool { // only collects, because the table is locked meanwhile
-		if beginsWithName(text, name) {
+		if slices.ContainsFunc(keys, func(key string) bool { return beginsWithName(text, key) }) {
 			texts[text] = true
 		}
 		return false
 	}
 	table.Referrers(q)
 	for text := range texts {
-		texts[text] = reference.Key(NameIn(d, target, text)) == reference.Key(name)
+		texts[text] = slices.Contains(keys, reference.Key(NameIn(d, target, text)))
 	}
 	return func(text string) bool { return texts[text] }
 }

@@ -48,8 +48,9 @@ func (d *Decider) Reconcile(r record.Reader, e *record.Edit) (record.Reconciliat
 		for k := range result.Mutations {
 			forgetUnseenCopy(state, &result.Mutations[k])
 		}
-		if reason := d.keepErased(state, e, result.Mutations); reason != nil {
-			return result, reason, nil
+		var erased *record.Reason
+		if result.Mutations, erased = d.keepErased(state, e, result.Mutations); erased != nil {
+			return result, erased, nil
 		}
 		if _, isRetry := settlementIn(e); isRetry {
 			for k := range result.Mutations {

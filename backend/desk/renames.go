@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/reference"
+	"holdfast/backend/engine/succession"
 )
 
 // namesRecord reports whether a field is a text that names a record, as the location of an asset does.
@@ -26,8 +27,16 @@ func (d *Desk) means(holder *record.State, field *record.Definition, value recor
 	key := reference.Key(NameIn(d, target, value.AsText()))
 	_, site := d.nameInTexts(target)
 	return !target.Space.IsRestricted() && canNameIn(holder, site) &&
-		slices.ContainsFunc(d.names.OfRecord(target), func(t reference.Tenure) bool { return t.Key == key }) &&
-		!slices.ContainsFunc(d.bearersOf(holder, field, key), func(t reference.Tenure) bool { return t.To == 0 && t.Record != target.ID })
+		slices.ContainsFunc(d.names.OfRecord(target), func(t reference.Tenure) bool {
+			return t.Key == key && !isBorneByOther(d, holder, field, t)
+		})
+}
+
+// isBorneByOther reports whether another listed record that a field of holder can name has the name of a tenure now.
+func isBorneByOther(d *Desk, holder *record.State, field *record.Definition, own reference.Tenure) bool {
+	return slices.ContainsFunc(d.bearersOf(holder, field, own.Key), func(t reference.Tenure) bool {
+		return t.To == 0 && t.Record != own.Record
+	})
 }
 
 // canNameIn reports whether a text of holder can name a record of a site, or a shared one if site is "". A person without a site can name
@@ -66,7 +75,7 @@ func renamedInText(
 		if bearers := d.bearersOf(holder, field, text[:end]); len(bearers) > 0 {
 			id = formerBearer(bearers, written)
 			wasHeld := slices.ContainsFunc(bearers, func(t reference.Tenure) bool { return isHeldAt(t, written) })
-			if id != (record.ID{}) && !wasHeld && namesArchived(d, holder, field, text[:end]) {
+			if id != (record.ID{}) && !wasHeld && namesArchived(d, holder, field, text[:end], id) {
 				return record.ID{}, ""
 			}
 			return id, text[end:]
@@ -79,11 +88,12 @@ func isHeldAt(t reference.Tenure, at clock.Stamp) bool {
 	return t.From <= at && (t.To == 0 || at < t.To)
 }
 
-// namesArchived reports whether a name in a field of holder may mean an archived record, which bearersOf leaves out.
-func namesArchived(d *Desk, holder *record.State, field *record.Definition, name string) bool {
+// namesArchived reports whether a name in a field of holder may mean an archived record, which bearersOf leaves out. One that was
+// merged into the record bearer does not count.
+func namesArchived(d *Desk, holder *record.State, field *record.Definition, name string, bearer record.ID) bool {
 	return slices.ContainsFunc(d.retiredNamed(field.Target, name), func(id record.ID) bool {
 		state := d.Records().Get(id)
-		if state == nil || !state.Archived {
+		if state == nil || !state.Archived || d.Records().Successor(id, succession.Everything) == bearer {
 			return false
 		}
 		_, site := d.nameInTexts(state)

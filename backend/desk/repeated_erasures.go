@@ -70,7 +70,8 @@ func repeatErasures(c *JobContext) (drafts []record.Draft, _ error) {
 		source = cmp.Or(records.Get(source.ID), source)
 		for _, erasure := range erasuresOf(records, source) {
 			erased := lineage.Place{Holder: source, Field: erasure.Field, Item: erasure.Item}
-			copies := lineage.CopiesOf(records, erased)
+			past := lineage.Past{Place: erased, History: historyOf(records, source)}
+			copies := append(lineage.CopiesOf(records, erased), lineage.FormerSurvivors(records, past)...)
 			if draft := c.Desk.RulesOf(source.Kind).Drafts[erased.Field]; draft != "" {
 				copies = append(copies, lineage.Copy{Place: lineage.Place{Holder: source, Field: draft}, Step: lineage.Draft})
 			}
@@ -175,7 +176,8 @@ func (e *committedErasure) spreads(records *RecordCache, erased lineage.Place, v
 	case via.IsOriginal, via.Step == lineage.Split && via.Holder.Created.On != 0:
 		return false
 	}
-	return slices.ContainsFunc(lineage.CopyingEdits(erased.Holder, via.Holder, via.Step), func(edit record.EditID) bool {
+	copied := lineage.Past{Place: via.Place, History: historyOf(records, via.Holder)}
+	return slices.ContainsFunc(lineage.CopyingEdits(erased.Holder, copied, via.Step), func(edit record.EditID) bool {
 		arrived, err := records.desk.spaces.DecidedAt(edit)
 		records.Fail(err)
 		return e.On <= arrived

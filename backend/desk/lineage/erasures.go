@@ -31,7 +31,7 @@ func RepeatedErasure(erased, other Past, via Copy) record.Op {
 		}
 		stale = Past{other.Place, other.History[:last]}.values(func(record.Origin) bool { return true }, false)
 	case !via.IsOriginal:
-		edits := CopyingEdits(erased.Holder, other.Holder, via.Step)
+		edits := CopyingEdits(erased.Holder, other, via.Step)
 		intact := erased.values(func(record.Origin) bool { return true }, true)
 		stale = slices.DeleteFunc(
 			other.values(func(by record.Origin) bool { return slices.Contains(edits, by.Edit) }, true),
@@ -54,7 +54,7 @@ func RepeatedErasure(erased, other Past, via Copy) record.Op {
 // erasureOfEnded is RepeatedErasure for a record in which nobody works any more. All of its values are past ones, except those that
 // are still in use where it continues.
 func erasureOfEnded(erased, ended Past, step Step) record.Op {
-	edits := CopyingEdits(ended.Holder, erased.Holder, step)
+	edits := CopyingEdits(ended.Holder, erased, step)
 	wasCopied := step != RecordMerge || slices.ContainsFunc(erased.History, func(row record.Change) bool {
 		return row.Field == erased.Field && slices.Contains(edits, row.Edit) && row.To.IsErased()
 	})
@@ -69,17 +69,32 @@ func erasureOfEnded(erased, ended Past, step Step) record.Op {
 	return ""
 }
 
-// CopyingEdits returns the edits by which a step has put the content of one record on another.
-func CopyingEdits(original, copied *record.State, step Step) []record.EditID {
+// CopyingEdits returns the edits by which a step has put the content of one record on another, also those of a merge that was undone.
+func CopyingEdits(original *record.State, copied Past, step Step) (edits []record.EditID) {
 	if step != RecordMerge {
-		return []record.EditID{copied.Created.Edit}
+		return []record.EditID{copied.Holder.Created.Edit}
 	}
-	for _, element := range copied.Fields[succession.FieldDuplicates].Elements {
-		if element.Value.AsText() == original.ID.String() {
-			return element.Adds
+	for _, row := range copied.History {
+		if row.Field == succession.FieldDuplicates && row.To.AsText() == original.ID.String() {
+			edits = append(edits, row.Edit)
 		}
 	}
-	return nil
+	return edits
+}
+
+// FormerSurvivors returns the places to which merges that were undone had copied a field. Their history still has the values.
+func FormerSurvivors(r record.Reader, of Past) (copies []Copy) {
+	for _, row := range of.History {
+		if row.Field != succession.Field || of.Item != (record.ID{}) {
+			continue
+		}
+		choice := succession.Read(row.To)
+		survivor := read(r, choice.To)
+		if choice.Scope == succession.Everything && survivor != nil && survivor.ID != succession.MergedInto(of.Holder) {
+			copies = append(copies, Copy{Place: Place{Holder: survivor, Field: of.Field}, Step: RecordMerge})
+		}
+	}
+	return copies
 }
 
 // values returns the unerased values that some edits have written to the field, and with withCurrent also those that only the record has.

@@ -186,8 +186,9 @@ func (r *Redaction) Affects(e *Edit) bool {
 	if r.Item != (ID{}) && e.ID == r.Edit {
 		return true
 	}
+	copied := CopyIn(e.Mutations, r.Record)
 	return slices.ContainsFunc(e.Mutations, func(m Mutation) bool {
-		if m.Record != r.Record || m.Op.Redacts() {
+		if m.Record != r.Record && m.Record != copied || m.Op.Redacts() {
 			return false
 		}
 		if m.Op == OpTransfer && r.isInCopy(&m) {
@@ -198,6 +199,20 @@ func (r *Redaction) Affects(e *Edit) bool {
 		}
 		return m.Field == r.Field || slices.ContainsFunc(m.With, func(p Pair) bool { return p.Field == r.Field })
 	})
+}
+
+// CopyIn returns the record that mutations create to continue an original, as a conversion does, or else the original. Each of the two
+// refers to the other.
+func CopyIn(mutations []Mutation, original ID) ID {
+	refers := func(from, to ID) bool {
+		return slices.ContainsFunc(mutations, func(m Mutation) bool { return m.Record == from && m.Op == OpSet && m.Value.AsRef() == to })
+	}
+	for i := range mutations {
+		if m := &mutations[i]; m.Op == OpCreate && refers(original, m.Record) && refers(m.Record, original) {
+			return m.Record
+		}
+	}
+	return original
 }
 
 // EraseFromHistory returns a copy of the record's history rows without the erased data, and reports whether any row held it. affected

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"slices"
 
 	"holdfast/backend/engine/record"
 )
@@ -26,12 +27,9 @@ func (r *reader) addParkedCommits(space record.Space, of *record.Redaction, foun
 	})
 }
 
-// keepParkedRemains adds to the pending update what an erasure leaves of parked edits, and returns the ids of those edits.
-func (a *applier) keepParkedRemains(r *record.Redaction, affected map[record.EditID]bool) (map[record.EditID]bool, error) {
-	text, err := a.reader.erasedEntryText(a.entry.Space, r)
-	if err != nil {
-		return nil, err
-	}
+// keepParkedRemains adds to the pending update what an erasure leaves of parked edits, and returns the ids of those edits. text is
+// that of the erased list entry, if any.
+func (a *applier) keepParkedRemains(r *record.Redaction, affected map[record.EditID]bool, text string) (map[record.EditID]bool, error) {
 	kept := map[record.EditID]bool{}
 	return kept, scan(a.reader.txn, spaceKey(famParked, a.entry.Space), func(key, value []byte) error {
 		parked, err := decodeParkedEdit(value)
@@ -68,20 +66,21 @@ func (a *applier) dropParked(id record.EditID) error {
 	return nil
 }
 
-// erasedEntryText returns the text of the list entry that a redaction is about to erase, or "".
-func (r *reader) erasedEntryText(space record.Space, of *record.Redaction) (string, error) {
+// entriesAround returns the list entry that a redaction is about to erase, if any, and the other entries of that list which differ from it.
+func (r *reader) entriesAround(space record.Space, of *record.Redaction) (erased record.Value, others []record.Item, _ error) {
 	raw, err := get(r.txn, recordKey(famState, space, of.Record))
 	if raw == nil || err != nil {
-		return "", err
+		return nil, nil, err
 	}
 	state, err := record.DecodeState(raw)
 	if err != nil {
-		return "", err
+		return nil, nil, err
 	}
-	for _, item := range state.Fields[of.Field].Items {
-		if item.ID == of.Item {
-			return item.Value.AsNamed()[record.EntryText].AsText(), nil
-		}
+	items := state.Fields[of.Field].Items
+	at := slices.IndexFunc(items, func(item record.Item) bool { return item.ID == of.Item })
+	if at < 0 {
+		return nil, nil, nil
 	}
-	return "", nil
+	erased = items[at].Value
+	return erased, slices.DeleteFunc(items, func(item record.Item) bool { return item.Value.Equal(erased) }), nil
 }

@@ -231,9 +231,13 @@ func (a *applier) redact(e *record.Edit, o *record.Outcome) (err error) {
 			return err
 		}
 	}
+	erased, others, err := a.reader.entriesAround(space, r)
+	if err != nil {
+		return a.reader.db.readFault(err, "store.Apply")
+	}
 	var kept map[record.EditID]bool
 	if !e.IsVacating() { // the parked edits of a record that leaves the space have been delivered to its new one
-		if kept, err = a.keepParkedRemains(r, affectedEdits); err != nil {
+		if kept, err = a.keepParkedRemains(r, affectedEdits, erased.AsNamed()[record.EntryText].AsText()); err != nil {
 			return a.reader.db.readFault(err, "store.Apply")
 		}
 	}
@@ -247,6 +251,11 @@ func (a *applier) redact(e *record.Edit, o *record.Outcome) (err error) {
 	}
 	err = a.reader.scanHistory(space, r.Record, func(commit uint64, rows []record.Change) error {
 		if clean, touched := r.EraseFromHistory(rows, func(id record.EditID) bool { return affectedEdits[id] }); touched {
+			for i, was := range rows { // one edit may have brought many entries, as the arrival of a moved record does
+				if slices.ContainsFunc(others, func(item record.Item) bool { return item.Edit == was.Edit && item.Value.Equal(was.To) }) {
+					clean[i] = was
+				}
+			}
 			a.update.set.put(historyKey(space, r.Record, commit), record.EncodeChanges(clean))
 		}
 		return nil

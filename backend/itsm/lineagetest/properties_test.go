@@ -80,6 +80,8 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 		return true // most places show only one side of a conflict
 	case f.shows.label == "title" && f.place != anyPage && f.place != portal: // other places only repeat it in references
 		return true
+	case f.shows.label == "vote" && f.place != history && x.did("converts"): // an incident has no approvals
+		return true
 	case f.shows.label == "vote" && f.place != history: // an edit of what was approved needs a new approval
 		return slices.ContainsFunc(x.done, func(s step) bool { return s.round >= f.shows.round && slices.Contains(judgedVerbs, s.verb) })
 	case f.place == history && f.of.on == nil && x.survivor(r, f.of) != f.of: // a duplicate keeps its history
@@ -215,11 +217,17 @@ func (x *trial) erasedWordsAreGone(r *reader, after view) {
 			pages["search"] = device.search(m.word)
 			for place, page := range pages {
 				if strings.Contains(page, m.word) {
-					x.violate("erased but readable: "+m.field, "%s for %s", place, name)
+					x.violate("erased but readable: "+m.field, "%s for %s: %s", place, name, around(page, m.word))
 				}
 			}
 		}
 	}
+}
+
+// around returns a word with what precedes it on a page.
+func around(page, word string) string {
+	end := strings.Index(page, word) + len(word)
+	return page[max(0, end-200):end]
 }
 
 func (r *reader) search(word string) string {

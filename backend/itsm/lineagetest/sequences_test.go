@@ -207,6 +207,19 @@ var fixedSequences = []string{
 	"incident: | Ana moves a, Ben links-from a, Ben links-to a, Ben edits a, Ben holds a",
 	"incident: | Ana moves a, Ana holds a, Ben holds a",
 	"incident: | Ana merges a | Ana replies a | Ana unmerges a, Ben erases-entry a",
+	"request: | Ben edits a, Ana moves a, Ana erases-text a",
+	"incident: | Ana erases-text a, Ana moves a, Ben edits a",
+	"request: | Ana holds a, Ana erases-value a, Ben converts a",
+	"request: | Ana holds a, Ben converts a | Ana erases-text a",
+	"asset: Ana notes a, Ana notes a | Ben moves a | Ben erases-entry a",
+	"asset: | Ana lends a, Ben merges a | Ana lends a, Ben unmerges a",
+	"asset: | Ana merges a | Ben unmerges a, Ben erases-value a",
+	"team: | Ben merges a | Ana erases-value a, Ben unmerges a",
+	"person: | Ben retitles a, Ana retitles a, Ana merges a | Ana unmerges a",
+	"supplier: Ana refers-to a, Ana refers-to b | Ben retitles a, Ana merges a | Ana unmerges a",
+	"location: Ana refers-to a, Ana refers-to b | Ben retitles a, Ana merges a | Ana retitles b | Ben unmerges a",
+	"location: Ana refers-to a | Ben merges a, Ana retitles a | Ana retitles b",
+	"location: | Ana refers-to a, Ana retitles a, Ben merges a",
 }
 
 func TestARecordStaysItselfInFixedSequences(t *testing.T) {

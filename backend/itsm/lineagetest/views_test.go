@@ -206,8 +206,10 @@ func (x *trial) eachPlace(r *reader, m *mark, kinds []*record.Kind, visit func(p
 // kindsInUse leaves out the kinds of which the sequence has no record, because their lists are empty.
 func (x *trial) kindsInUse(r *reader) (kinds []*record.Kind) {
 	for _, m := range x.records() {
-		if kind, known := registry.Kind(r.current(m).Kind); known && !slices.Contains(kinds, kind) {
-			kinds = append(kinds, kind)
+		for _, i := range r.chain(m.id) {
+			if kind, known := registry.Kind(i.Kind); known && !slices.Contains(kinds, kind) {
+				kinds = append(kinds, kind)
+			}
 		}
 	}
 	return kinds
