@@ -215,7 +215,7 @@ func repeatedOn(survivor, duplicate *record.State, field *record.Definition, row
 		return nil
 	case replaced >= 0 && isInConflict(survivor, field.Name): // the other values stay in conflict with it
 		m.Seen, m.Base = append(held[replaced].Seen(), survivor.SeenIn(record.FieldArchived)...), row.From
-	case len(own) == 0, own.Equal(row.From):
+	case len(own) == 0, own.Equal(row.From) && row.Result != record.Conflict:
 	case field.Rule == record.RuleState, field.Hidden, field.Routine, len(row.To) == 0, row.Author == record.ID{}:
 		return nil
 	default:

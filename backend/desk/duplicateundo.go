@@ -129,7 +129,7 @@ func (c *RecordCache) unmergedParts(holder, duplicate, survivor *record.State) (
 	case holder.ID == duplicate.ID && !isMerged(holder):
 		groups = append(groups, c.regainedValues(holder))
 	}
-	history := c.historyAtAllSites(holder)
+	history := c.HistoryAtAllSites(holder)
 	byField := map[string][]record.Change{}
 	for _, row := range history {
 		if row.Result != "" {
@@ -152,8 +152,8 @@ func (c *RecordCache) unmergedParts(holder, duplicate, survivor *record.State) (
 	return groups
 }
 
-// historyAtAllSites returns a record's applied history, with that at its former sites in the place of its arrival.
-func (c *RecordCache) historyAtAllSites(state *record.State) []record.Change {
+// HistoryAtAllSites returns a record's applied history, with that at its former sites in the place of its arrival.
+func (c *RecordCache) HistoryAtAllSites(state *record.State) []record.Change {
 	rows, err := c.desk.appliedHistory(state.ID)
 	c.Fail(err)
 	arrives := func(row record.Change) bool { return row.Edit == state.Created.Edit && row.Action == ActionArrive }
@@ -161,7 +161,7 @@ func (c *RecordCache) historyAtAllSites(state *record.State) []record.Change {
 	if c.Get(from) == nil || !slices.ContainsFunc(rows, arrives) {
 		return rows
 	}
-	earlier := c.historyAtAllSites(c.Get(from))
+	earlier := c.HistoryAtAllSites(c.Get(from))
 	if left := slices.IndexFunc(earlier, func(row record.Change) bool { return row.Field == sitemove.FieldMovedAs }); left >= 0 {
 		earlier = earlier[:left]
 	}
@@ -182,6 +182,19 @@ func (c *RecordCache) returnedReference(
 			belongs, returned = means, nil
 		case returned == nil:
 			returned = []record.Mutation{holder.SetMutation(field.Name, row.From)}
+		}
+	}
+	if !belongs || !namesRecord(field) {
+		return returned
+	}
+	text := holder.Text(field.Name)
+	if len(returned) > 0 {
+		text = returned[0].Value.AsText()
+	}
+	// A former name could pass to the survivor again, if that has borne it too.
+	if name, _ := c.desk.nameInTexts(duplicate); !beginsWithName(text, name) && name != record.Removed {
+		if current := withNameOf(c.desk, text, duplicate, duplicate); current != holder.Text(field.Name) {
+			return []record.Mutation{holder.SetMutation(field.Name, record.Text(current))}
 		}
 	}
 	return returned

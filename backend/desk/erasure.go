@@ -129,9 +129,10 @@ func placesToErase(records *RecordCache, state *record.State, r ErasureRequest) 
 
 // sharesValue reports whether a duplicate has one of the survivor's values of a field. A unique value that it gave up is in its history.
 func sharesValue(duplicate, survivor *record.State, field string) bool {
+	kept := lineage.Place{Holder: survivor, Field: field}.Current()
 	return duplicate.Fields[field].Rule == record.RuleUnique ||
-		slices.ContainsFunc(valuesIn(duplicate, field), func(value record.Value) bool {
-			return !value.IsErased() && slices.ContainsFunc(valuesIn(survivor, field), value.Equal)
+		slices.ContainsFunc(lineage.Place{Holder: duplicate, Field: field}.Current(), func(value record.Value) bool {
+			return slices.ContainsFunc(kept, value.Equal)
 		})
 }
 

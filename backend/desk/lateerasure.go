@@ -181,7 +181,7 @@ func (d *Decider) missedErasure(state *record.State, m *record.Mutation) bool {
 	}
 	values, sawNothing := state.Fields[m.Field].Values, len(m.Seen)+len(m.Base) == 0 && !strings.HasPrefix(m.From, shownMark)
 	hasText := m.Value.AsText() != "" || m.Op == record.OpText && m.Base.AsText() != ""
-	if sawNothing || len(values) == 0 || saw(values[0].Edit, values[0].Value) || !hasText {
+	if sawNothing || len(values) == 0 || saw(values[0].Edit, values[0].Value) || !hasText || m.Base.Equal(erasedText) {
 		return false
 	}
 	if values[0].Value.AsText() == record.Removed { // the erasure may be too new for the history

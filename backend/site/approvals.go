@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/approval"
 	"holdfast/backend/site/parked"
@@ -319,6 +320,9 @@ func (se *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind s
 		return nil, nil
 	}
 	changes, err := se.Store.History(ctx, id)
+	if records := se.Desk.Records(); decision == nil && records.Get(id) != nil && len(records.Get(id).Shown(sitemove.FieldMovedFrom)) > 0 {
+		changes, err = records.HistoryAtAllSites(records.Get(id)), records.Err() // the decision may be from before the move
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -45,7 +45,7 @@ func RepeatedErasure(erased, other Past, via Copy) record.Op {
 	switch {
 	case len(stale) == 0, via.Step == RecordMerge && other.Holder.Fields[other.Field].Rule == record.RuleSet:
 		return "" // a survivor's set has members of its own
-	case slices.ContainsFunc(other.current(), func(value record.Value) bool { return keepsPartOf(value, stale) }):
+	case slices.ContainsFunc(other.Current(), func(value record.Value) bool { return keepsPartOf(value, stale) }):
 		return record.OpRedact
 	}
 	return record.OpRedactSparing
@@ -58,10 +58,10 @@ func erasureOfEnded(erased, ended Past, step Step) record.Op {
 	wasCopied := step != RecordMerge || slices.ContainsFunc(erased.History, func(row record.Change) bool {
 		return row.Field == erased.Field && slices.Contains(edits, row.Edit) && row.To.IsErased()
 	})
-	isOutOfUse := func(value record.Value) bool { return !slices.ContainsFunc(erased.current(), value.Equal) }
+	isOutOfUse := func(value record.Value) bool { return !slices.ContainsFunc(erased.Current(), value.Equal) }
 	switch {
 	case !wasCopied:
-	case slices.ContainsFunc(ended.current(), isOutOfUse):
+	case slices.ContainsFunc(ended.Current(), isOutOfUse):
 		return record.OpRedact
 	case len(ended.values(func(record.Origin) bool { return true }, false)) > 0:
 		return record.OpRedactSparing
@@ -118,8 +118,8 @@ func (p Past) values(isWanted func(record.Origin) bool, withCurrent bool) (value
 	return slices.DeleteFunc(values, isEmptyOrErased)
 }
 
-// current returns the unerased values that the field has now.
-func (p Place) current() (values []record.Value) {
+// Current returns the unerased values that the field has now, also those in conflict.
+func (p Place) Current() (values []record.Value) {
 	return Past{Place: p}.values(func(record.Origin) bool { return true }, true)
 }
 

@@ -220,6 +220,10 @@ var fixedSequences = []string{
 	"location: Ana refers-to a, Ana refers-to b | Ben retitles a, Ana merges a | Ana retitles b | Ben unmerges a",
 	"location: Ana refers-to a | Ben merges a, Ana retitles a | Ana retitles b",
 	"location: | Ana refers-to a, Ana retitles a, Ben merges a",
+	"location: Ana refers-to a | Ana retitles a, Ben retitles a, Ben merges a | Ben unmerges a",
+	"person: | Ben sets a, Ana sets a, Ana merges a | Ben erases-value a, Ana unmerges a",
+	"incident: | Ana erases-text a | Ben edits a, Ana moves a",
+	"order: Ana approves a, Ana attaches a | Ana moves a",
 }
 
 func TestARecordStaysItselfInFixedSequences(t *testing.T) {
