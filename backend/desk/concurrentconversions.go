@@ -43,9 +43,13 @@ func reconcileConversion(d *Desk, r record.Reader, state *record.State, mutation
 		case restricts:
 			mutations = append(mutations, current.SetMutation(m.Field, m.Value))
 		default:
-			mutations[i].Record = current.ID
+			before, after := state.Fields[m.Field], current.Fields[m.Field]
+			// The new record would wait for ever for the edits of the former one, and merge no text meanwhile.
+			mutations[i].Record, mutations[i].Seen = current.ID, slices.DeleteFunc(slices.Clone(m.Seen), func(id record.EditID) bool {
+				return before.HasArrived(id) && !after.HasArrived(id)
+			})
 			if m.Op == record.OpRemove || slices.Contains(m.Seen, state.Origin(m.Field).Edit) {
-				mutations[i].Seen = append(slices.Clip(m.Seen), current.Created.Edit)
+				mutations[i].Seen = append(mutations[i].Seen, current.Created.Edit)
 			}
 		}
 	}

@@ -308,7 +308,7 @@ func (d *Desk) reversal(state *record.State, rows []record.Change, edits []recor
 		switch element := record.Value(at.element); {
 		case !isDue, slices.Contains(kept, at.field):
 		case field.Rule != record.RuleSet:
-			mutations = append(mutations, replacement(state, &field, value))
+			mutations = append(mutations, takingBack(state, &field, value, edits))
 		case len(value) > 0:
 			mutations = append(mutations, addition(state, at.field, element))
 		case hasElement(state, at.field, element):
@@ -316,6 +316,18 @@ func (d *Desk) reversal(state *record.State, rows []record.Change, edits []recor
 		}
 	}
 	return mutations
+}
+
+// takingBack returns the mutation that replaces what some edits have written to a single-valued field. The values of other edits that are
+// in conflict stay so.
+func takingBack(state *record.State, field *record.Definition, value record.Value, edits []record.EditID) record.Mutation {
+	m := replacement(state, field, value)
+	for _, held := range state.Fields[field.Name].Values {
+		if isInConflict(state, field.Name) && !held.Value.Equal(value) && !slices.Contains(edits, held.Edit) {
+			m.Seen = slices.DeleteFunc(m.Seen, func(id record.EditID) bool { return slices.Contains(held.Seen(), id) })
+		}
+	}
+	return m
 }
 
 // continuedDecision returns a record's status and the fields that are decided together, if some edits have brought that status and others

@@ -76,8 +76,8 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 		return true
 	case x.givesWay(r, f.shows), x.givesWay(r, f.of): // the kept record's value counts, and the duplicate keeps its own
 		return true
-	case slices.ContainsFunc(r.cards(), func(c card) bool { return c.Field != "" && f.shows.id == "" && r.shows(c.page, f.shows) }):
-		return true // most places show only one side of a conflict
+	case r.isInConflict(f.shows): // most places show only one side
+		return true
 	case f.shows.label == "title" && f.place != anyPage && f.place != portal: // other places only repeat it in references
 		return true
 	case f.shows.label == "vote" && f.place != history && x.did("converts"): // an incident has no approvals
@@ -141,7 +141,7 @@ func (x *trial) undoSeparates(r *reader, after view) {
 	for f := range after {
 		isOld := max(f.of.round, f.shows.round) < x.lastMerge.round
 		namesMerge := f.place == history || f.of.on == nil && (f.shows.on == nil || f.shows.label == "title")
-		if isOld && !namesMerge && !x.beforeMerge[f] {
+		if isOld && !namesMerge && !x.beforeMerge[f] && !r.isInConflict(f.shows) {
 			x.violate("left behind: "+f.topic(), "%v", f)
 		}
 	}
@@ -159,7 +159,7 @@ func (x *trial) workIsKept(r *reader, after view) {
 		if m.round < since || mayBeGone || x.isOnRecord(after, m) {
 			continue
 		}
-		cards := slices.DeleteFunc(r.cards(), func(c card) bool { return !r.shows(c.page, m) })
+		cards := slices.DeleteFunc(r.cards(), func(c card) bool { return !r.shows(c.page, m) && !r.showsNumber(c.page, m) })
 		if len(cards) == 0 && m.label != "receipt" { // a card names the person instead
 			x.violate("lost work: "+m.label, "on %s", m.on.label)
 		} else if len(cards) > 0 && !slices.ContainsFunc(cards, card.keepsWork) {

@@ -199,7 +199,11 @@ func (a *action) attach() bool {
 
 func (a *action) hold() bool {
 	m := a.newWord("hold", "hold_reason")
-	return a.added(m, a.edit(object{"op": "transition", "to": "on_hold", "with": object{m.field: m.word}}))
+	ok := a.edit(object{"op": "transition", "to": "on_hold", "with": object{m.field: m.word}})
+	if ok {
+		a.eachIn(m.field, replaced)
+	}
+	return a.added(m, ok)
 }
 
 func (a *action) approve() bool {

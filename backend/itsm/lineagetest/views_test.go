@@ -113,6 +113,11 @@ func (r *reader) shows(page string, m *mark) bool {
 		m.id != "" && slices.ContainsFunc(r.chain(m.id), func(i identity) bool { return strings.Contains(page, i.ID) })
 }
 
+// showsNumber reports whether a page has the number of a mark's record, by which a card names a link.
+func (r *reader) showsNumber(page string, m *mark) bool {
+	return m.id != "" && r.current(m).text("number") != "" && strings.Contains(page, r.current(m).text("number"))
+}
+
 // fact says that a place, such as a route, shows a mark when it is opened for a record.
 type fact struct {
 	of    *mark
@@ -258,4 +263,9 @@ func (r *reader) cards() (cards []card) {
 
 func (c card) keepsWork() bool {
 	return c.Field != "" || c.Options.Apply || len(c.Options.Form)+len(c.Options.Replies) > 0
+}
+
+// isInConflict reports whether a word is on the card of a field, as one of its values or as the text that they both started from.
+func (r *reader) isInConflict(m *mark) bool {
+	return m.id == "" && slices.ContainsFunc(r.cards(), func(c card) bool { return c.Field != "" && r.shows(c.page, m) })
 }

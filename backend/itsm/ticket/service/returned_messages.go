@@ -92,7 +92,7 @@ func messagesToReturn(records *desk.RecordCache, holder *record.State, merge end
 			}
 		}
 		for _, to := range separated {
-			copied := returnedReply(holder, to, reply, len(audience) == 1)
+			copied := returnedReply(holder, to, reply, len(audience) == 1, readersOn(records, to, holder, reply))
 			if !desk.HasAllEntries(lineage.Whole(records, to), copied[:1]) {
 				drafts = append(drafts, desk.SystemDraft(to.Space, desk.ActionCopyEntries, copied))
 			}
@@ -102,6 +102,23 @@ func messagesToReturn(records *desk.RecordCache, holder *record.State, merge end
 		}
 	}
 	return drafts
+}
+
+// readersOn returns the tickets whose people may read the copy of a reply: the one that gets it, and for an agent's reply to everybody
+// also those that were merged into that one at the time.
+func readersOn(records *desk.RecordCache, to, holder *record.State, reply record.Item) []record.ID {
+	tickets := []record.ID{to.ID}
+	if len(ticket.AudienceOf(holder.ID, reply)) > 0 || reply.Value.AsNamed()[trait.ItemExternal].AsFlag() {
+		return tickets
+	}
+	for _, merged := range MergedTickets(records, to) {
+		if slices.ContainsFunc(MergeTargets(records, merged), func(t MergeTarget) bool {
+			return t.Ticket.ID == to.ID && t.Since <= reply.When()
+		}) {
+			tickets = append(tickets, merged.ID)
+		}
+	}
+	return tickets
 }
 
 // returnMark returns the mutation by which an erasure of a reply finds its copy. It is a retraction, which nobody sees: of the reply if
@@ -121,7 +138,7 @@ func returnMark(holder, to *record.State, reply record.Item, hasLeft bool) []rec
 
 // returnedReply returns the mutations that copy a reply and then its files to another ticket. One that others have received too keeps
 // only its text, because its recipients and quotations may be theirs.
-func returnedReply(holder, to *record.State, reply record.Item, isOnlyTheirs bool) []record.Mutation {
+func returnedReply(holder, to *record.State, reply record.Item, isOnlyTheirs bool, readers []record.ID) []record.Mutation {
 	entry := maps.Clone(reply.Value.AsNamed())
 	if !isOnlyTheirs {
 		text, _ := trait.SplitComment(reply.Value)
@@ -141,7 +158,7 @@ func returnedReply(holder, to *record.State, reply record.Item, isOnlyTheirs boo
 		})
 	}
 	entry[trait.ItemText], entry[entryfile.ItemFiles] = record.Text(text), entryfile.List(ids)
-	entry[ticket.ItemAudience], entry[trait.ItemReturned] = ticket.EncodeAudience(to.ID, []record.ID{to.ID}), record.Ref(holder.ID)
+	entry[ticket.ItemAudience], entry[trait.ItemReturned] = ticket.EncodeAudience(to.ID, readers), record.Ref(holder.ID)
 	mutations[0].Value = record.Named(entry)
 	return mutations
 }
