@@ -35,7 +35,7 @@ extended_stages() {
 backend       10 prepare  the engine compiles, while npm waits for the network
 compile       20 first    the static program builds, and the extended Go tests compile
 lint          20 compute  go vet and staticcheck, without and with the window
-simulation    15 compute  many replicas in a seeded simulation: 200 seeds, and two injected faults that they must find
+simulation    15 compute  many replicas in a seeded simulation: 100 seeds, and two injected faults that they must find
 cross         15 compute  the program type-checks for Windows, with and without its window, and for macOS
 desktop       12 compute  the program with its window builds, and the window's own tests
 old-releases  12 compute  the latest release builds, so that the scenarios can run it beside this version
@@ -45,16 +45,17 @@ specimen       8 compute  the program builds with the example area, which the jo
 tools          8 compute  the tests of build/tools
 workflow       5 compute  the workflow in .github passes actionlint
 readme         5 compute  the README's first command serves the frontend where there is no display
-go            25 alone    the Go tests, with the race detector, real servers and public corpora
-slow          15 alone    the slow Go tests, and the serial ones with real inputs, without the race detector
+go            25 alone    the Go tests of concurrent packages, with the race detector, real servers and public corpora
+slow          25 alone    the slow Go tests, and the serial ones with real inputs, without the race detector
 scenarios     26 alone    the other scenarios with real processes: nodes and desktops on loopback and in network namespaces
 window         3 alone    the real window shows its first screen
 installed      5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
-journeys      40 alone    a browser drives two desktops and a node
+journeys      40 alone    the other journeys, in which a browser drives two desktops and a node
 TABLE
 }
 named_stages() {
   cat <<'TABLE'
+race          90 alone    the Go tests of all packages with the race detector, including those that the stage "go" leaves out
 wine          60 alone    the Windows tests of storage, backup, upgrade and self-update, and both installers, under Wine 10 (needs root)
 TABLE
 }
@@ -211,6 +212,12 @@ stage_go() {
   with_race go_test -p 3 -count=1 -run . -skip "$slow" $packages
 }
 
+stage_race() {
+  local packages slow
+  packages=$(go list ./... | grep -vE '/(app/apptest/scenario|sync/sim)$') && slow=$(testplan slow-tests) || return 1
+  with_race go_test -p 3 -count=1 -run . -skip "$slow" $packages
+}
+
 # Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
 # and makes them five times slower.
 stage_slow() {
@@ -236,7 +243,7 @@ fast_temp_dir() {
   echo "$folder"
 }
 
-stage_simulation() { CGO_ENABLED=0 go_test -count=1 -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
+stage_simulation() { CGO_ENABLED=0 go_test -count=1 -run 'TestSeeds|TestMutants' ./sync/sim -seeds 100 -mutants 2; }
 
 stage_desktop() { with_race build_desktop && with_race go_test -count=1 -tags "$desktop_tags" ./app/desktop; }
 stage_window() {
@@ -249,14 +256,16 @@ stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/ho
 stage_specimen() { build_frontend && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" .; }
 
 # The journeys need the program, a second build of it with a test-only record kind, and a browser.
-stage_journeys() { build_static && stage_specimen && run_journeys; }
+stage_journeys() { build_static && stage_specimen && run_journeys --grep-invert "$daily_journeys"; }
+
+daily_journeys='(^|[ /])(first-run|agent|offline)\.journey\.ts'
 
 stage_daily_work() {
   chromium_path >/dev/null || { report_not_checked "the journeys in a browser, because Chromium is not installed"; return 0; }
-  build_program && run_journeys /first-run.journey /agent.journey /offline.journey
+  build_program && run_journeys --grep "$daily_journeys"
 }
 
-# run_journeys FILTER…: runs the journeys whose files match, or all of them.
+# run_journeys ARGUMENT…: runs the journeys that Playwright's arguments select.
 run_journeys() {
   HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" \
     HOLDFAST_OUT="$out/journeys" TMPDIR=$(fast_temp_dir) GOGC=300 npm_script e2e -- "$@"

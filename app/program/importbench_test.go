@@ -1,7 +1,9 @@
 package program
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -109,10 +111,18 @@ func prepareImport(b testing.TB, importer *imports.Imports, file []byte) (id str
 		}
 		file = file[len(piece):]
 	}
-	if err := importer.Plan(b.Context(), x.ID, "", imports.ImportCorrections{}); err != nil {
-		b.Fatal(err)
+	for answers, isOpen := map[string]string{}, true; isOpen; { // it confirms what is suggested
+		if err := importer.Plan(b.Context(), x.ID, "", imports.ImportCorrections{Answers: maps.Clone(answers)}); err != nil {
+			b.Fatal(err)
+		}
+		table := cmp.Or(waitForImportState(b, importer, x.ID, "planned").Table, &imports.ImportTable{})
+		isOpen = false
+		for _, question := range table.Questions {
+			if question.Answer == "" && question.Suggested != "" && answers[question.Key()] == "" {
+				answers[question.Key()], isOpen = question.Suggested, true
+			}
+		}
 	}
-	waitForImportState(b, importer, x.ID, "planned")
 	return x.ID
 }
 

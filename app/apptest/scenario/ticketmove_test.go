@@ -62,10 +62,10 @@ func TestATicketIsMovedToAnotherSite(t *testing.T) {
 	leader.start(t)
 	c.b.resume(t)
 	berlin.start(t)
-	await(t, "B's note has followed the ticket to Berlin", syncTimeout, func() bool {
+	await(t, "B's note and title have followed the ticket to Berlin", syncTimeout, func() bool {
 		var view ticketservice.TicketView
 		return berlin.try(http.MethodGet, "/tickets/"+newTicketID, nil, &view) == nil &&
-			slices.Contains(commentsOn(&view, "note"), "Typed in the cellar")
+			slices.Contains(commentsOn(&view, "note"), "Typed in the cellar") && view.Title == "Heating is dead"
 	})
 	checkArrived(t, berlin, newTicketID, &before)
 	c.checkLeftBehind(t, id, newTicketID)
@@ -109,7 +109,7 @@ func (c *cluster) awaitMoved(t *testing.T, id string) string {
 func checkArrived(t *testing.T, berlin *device, newTicketID string, before *ticketservice.TicketView) {
 	t.Helper()
 	view := berlin.ticket(t, newTicketID)
-	for _, field := range []string{"title", "description", "status", "priority", "channel", "caller"} {
+	for _, field := range []string{"description", "status", "priority", "channel", "caller"} {
 		was, is := fieldOf(t, &before.RecordView, field), fieldOf(t, &view.RecordView, field)
 		if was.Value != is.Value {
 			t.Errorf("in Berlin %s is %v, it was %v", field, is.Value, was.Value)
@@ -131,12 +131,12 @@ func checkArrived(t *testing.T, berlin *device, newTicketID string, before *tick
 	}
 }
 
-// checkLeftBehind checks that Lyon keeps a pointer to the ticket, and that B's edit of the title is parked for B to review.
+// checkLeftBehind checks that Lyon keeps a pointer to the ticket, and that B's edit of the title needs no review.
 func (c *cluster) checkLeftBehind(t *testing.T, id, newTicketID string) {
 	t.Helper()
-	await(t, "B's change of the title is up for review", syncTimeout, func() bool {
+	await(t, "B knows the new number, and has nothing to review", syncTimeout, func() bool {
 		view := c.b.ticket(t, id)
-		return len(view.Parked) == 1 && view.Parked[0].Reason.Code == "moved" && view.Parked[0].Mine
+		return len(view.Parked) == 0 && view.MovedTo != nil && view.MovedTo.Number != ""
 	})
 	view := c.b.ticket(t, id)
 	if view.MovedTo == nil || view.MovedTo.Number != "INC-BER-00001" || view.MovedTo.Ticket != nil || len(view.Next) > 0 ||
@@ -149,7 +149,5 @@ func (c *cluster) checkLeftBehind(t *testing.T, id, newTicketID string) {
 	c.b.expectRefusal(t, "moved", http.MethodPost, "/records/"+id+"/changes", map[string]any{
 		"changes": []site.MutationRequest{{Op: "set", Field: "location", Value: "x"}},
 	})
-	if title := c.a.ticket(t, newTicketID).Title; title != "Heating drops out" {
-		t.Errorf("in Berlin it is called %q", title)
-	}
+	await(t, "A has B's title", syncTimeout, func() bool { return c.a.ticket(t, newTicketID).Title == "Heating is dead" })
 }

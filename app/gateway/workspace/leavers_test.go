@@ -1,3 +1,5 @@
+//holdfast:serial
+
 package workspace_test
 
 import (

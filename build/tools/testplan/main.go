@@ -2,7 +2,8 @@
 //
 //	testtier.Slow(t)    as a test's first statement: it runs only in the stage "slow", without the race detector.
 //	//holdfast:slow     above a package clause: the package has a stage of its own, without the race detector.
-//	//holdfast:serial   above a package clause: its tests do one thing at a time, so the race detector is left out.
+//	//holdfast:serial   above a package clause: its tests do one thing at a time, or start the whole program, so they run
+//	                    with the race detector only in the stage "race".
 //
 // A package is serial without the mark if no package of the module that it or its tests depend on starts a goroutine.
 // app/apptest runs all areas concurrently, with the race detector.

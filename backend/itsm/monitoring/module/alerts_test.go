@@ -1,3 +1,5 @@
+//holdfast:serial
+
 package module_test
 
 import (

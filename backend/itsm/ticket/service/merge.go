@@ -88,7 +88,10 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 		if err := records.Err(); err != nil {
 			return nil, err
 		}
-		if why := d.MergeObstacle(state, other); !why.IsZero() {
+		// Choosing between the targets of two concurrent merges combines nothing new, and must always be possible.
+		merges := state.Fields[m.Field].Values
+		isSettling := slices.ContainsFunc(merges, func(held record.Held) bool { return held.Value.Equal(m.Value) })
+		if why := d.MergeObstacle(state, other); !why.IsZero() && !isSettling {
 			return refuse(why)
 		}
 		if hidesOpenTicket(d, state, other) {
