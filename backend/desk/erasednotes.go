@@ -15,9 +15,12 @@ import (
 type copyingNote struct {
 	record.Item
 	field string
+	// isRescued says that the note holds what its author added to an erased text. Others have not seen that in the field.
+	isRescued bool
 }
 
-// copyingNotes returns the record's notes that still hold a field of a parked transition, or a withheld reply that is erased.
+// copyingNotes returns the record's notes that still hold a field of a parked transition, an addition to an erased text, or a withheld
+// reply that is erased.
 func copyingNotes(d *Desk, state *record.State) (notes []copyingNote) {
 	var withheld []record.ID
 	for _, reply := range state.Fields[trait.FieldReplies].Items {
@@ -32,15 +35,18 @@ func copyingNotes(d *Desk, state *record.State) (notes []copyingNote) {
 			continue
 		}
 		if slices.Contains(withheld, note.ID) {
-			notes = append(notes, copyingNote{note, trait.FieldReplies})
+			notes = append(notes, copyingNote{Item: note, field: trait.FieldReplies})
 		}
 		entry := note.Value.AsNamed()
+		if field := entry[itemErasedField].AsText(); field != "" {
+			notes = append(notes, copyingNote{note, field, true})
+		}
 		text := entry[trait.ItemText].AsText()
 		for i := range kind.Fields {
 			rest, hasLabel := strings.CutPrefix(text, kind.Fields[i].Label)
 			if entry[record.KeptFieldPrefix+kind.Fields[i].Name].AsFlag() ||
 				hasLabel && strings.HasPrefix(rest, ": ") && record.IsKeptNote(state.ID, &note) {
-				notes = append(notes, copyingNote{note, kind.Fields[i].Name})
+				notes = append(notes, copyingNote{Item: note, field: kind.Fields[i].Name})
 			}
 		}
 	}
@@ -93,7 +99,7 @@ func originalsOfNote(d *Desk, state *record.State, r ErasureRequest) (originals 
 	}
 	kept := notes[at].Value.AsNamed()[trait.ItemText].AsText()
 	for _, note := range copyingNotes(d, state) {
-		if note.ID == r.Item && repeats(kept, state.Text(note.field)) {
+		if note.ID == r.Item && !note.isRescued && repeats(kept, state.Text(note.field)) {
 			originals = append(originals, ErasureRequest{Field: note.field, Why: r.Why})
 		}
 	}
@@ -120,7 +126,8 @@ func eraseCopyingNotes(c *JobContext) (drafts []record.Draft, err error) {
 	for _, note := range notes {
 		since := rows[slices.IndexFunc(rows, func(row record.Change) bool { return row.Edit == note.Edit })+1:]
 		if slices.ContainsFunc(since, func(row record.Change) bool {
-			return row.Action == record.ActionRedact && row.Field == note.field && row.Commit > 0 && row.Author != (record.ID{})
+			return row.Action == record.ActionRedact && row.Field == note.field && row.Commit > 0 && row.Author != (record.ID{}) &&
+				(!note.isRescued || row.Author == note.Author)
 		}) {
 			drafts = append(drafts, SystemDraft(c.State.Space, record.ActionRedact, []record.Mutation{{
 				Op: record.OpRedact, Record: c.State.ID, Field: trait.FieldNotes, Item: note.ID, Value: why,

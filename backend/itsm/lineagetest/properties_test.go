@@ -80,7 +80,9 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 		return true
 	case f.shows.label == "title" && f.place != anyPage && f.place != portal: // other places only repeat it in references
 		return true
-	case f.shows.label == "vote" && f.place != history && x.did("converts"): // an incident has no approvals
+	case f.shows.label == "vote" && x.did("converts"): // an incident has no approvals, and a former record's history does not move
+		return f.place != history || x.did("moves")
+	case f.shows.label == "file" && f.place == anyPage && x.didInRound("approves"): // it was listed as changed since the last approval
 		return true
 	case f.shows.label == "vote" && f.place != history: // an edit of what was approved needs a new approval
 		return slices.ContainsFunc(x.done, func(s step) bool { return s.round >= f.shows.round && slices.Contains(judgedVerbs, s.verb) })

@@ -224,6 +224,7 @@ var fixedSequences = []string{
 	"person: | Ben sets a, Ana sets a, Ana merges a | Ben erases-value a, Ana unmerges a",
 	"incident: | Ana erases-text a | Ben edits a, Ana moves a",
 	"order: Ana approves a, Ana attaches a | Ana moves a",
+	"incident: | Ana erases-text a, Ben edits a, Ben erases-text a",
 	"incident: | Ana merges a | Ben merges b | Ana replies b | Ana unmerges b",
 	"incident: | Ben edits a | Ben edits a, Ana converts a, Ana edits a | Ana edits a",
 	"person: | Ben retitles b, Ben merges a, Ana retitles b, Ana retitles a | Ben unmerges a",

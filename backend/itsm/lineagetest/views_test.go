@@ -265,7 +265,7 @@ func (c card) keepsWork() bool {
 	return c.Field != "" || c.Options.Apply || len(c.Options.Form)+len(c.Options.Replies) > 0
 }
 
-// isInConflict reports whether a word is on the card of a field, as one of its values or as the text that they both started from.
+// isInConflict reports whether a value is on the card of a field, as one of its sides or as the text that they both started from.
 func (r *reader) isInConflict(m *mark) bool {
-	return m.id == "" && slices.ContainsFunc(r.cards(), func(c card) bool { return c.Field != "" && r.shows(c.page, m) })
+	return m.field != "" && slices.ContainsFunc(r.cards(), func(c card) bool { return c.Field != "" && r.shows(c.page, m) })
 }
