@@ -79,7 +79,7 @@ func TestAnUncertainKindIsAskedFor(t *testing.T) {
 	p := apptest.New(t)
 	const file = "Name,Address,City\nDepot,1 Mill Lane,Lyon\n"
 	open := p.PlanFile(t, "table.csv", file)
-var asked []string
+	var asked []string
 	for _, question := range open.Table.Questions {
 		if question.Answer == "" {
 			asked = append(asked, question.About)
