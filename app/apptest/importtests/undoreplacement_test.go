@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/knowledge"
+	"holdfast/backend/site/conflict"
 )
 
 // finishFollowUps lets the leader work until its follow-up edits cause no further ones.
@@ -149,8 +150,9 @@ func TestLateEditsOfAReplacedAssetOverwriteNobody(t *testing.T) {
 			t.Fatalf("the asset is %+v", state)
 		}
 	}
-	if ids, err := ana.Store().Conflicted(t.Context()); err != nil || len(ids) != 1 {
-		t.Errorf("in conflict: %v, %v", ids, err)
+	open := apptest.Get[conflict.ConflictReview](t, ana, "/conflicts").Conflicts
+	if len(open) != 1 || open[0].Record.ID != activeTitled(t, ana, "nb-1").ID.String() {
+		t.Errorf("in conflict: %+v", open)
 	}
 }
 

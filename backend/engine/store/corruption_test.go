@@ -179,7 +179,6 @@ func TestDamageAnywhereInADatabaseIsSurvived(t *testing.T) {
 		killed    bool
 	}{{"plain", "", false}, {"encrypted", "0123456789abcdef0123456789abcdef", false}, {"killed", "", true}} {
 		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
 			base := t.TempDir()
 			dir := filepath.Join(base, "store")
 			cfg := configIn(dir, newSigner("A"))
@@ -204,6 +203,7 @@ func TestDamageAnywhereInADatabaseIsSurvived(t *testing.T) {
 			if c.killed {
 				dir = filepath.Join(base, "killed")
 			}
+			t.Parallel() // only now, because a child that is being started holds the locks of the stores that are open
 			child := exec.CommandContext(t.Context(), self)
 			trials := *rotTrials / 3
 			child.Env = append(

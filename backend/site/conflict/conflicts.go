@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/succession"
 	"holdfast/backend/site"
 	"holdfast/backend/site/parked"
 )
@@ -52,10 +53,11 @@ func Open(ctx context.Context, v *Reviewer) (fields []conflictedField, actions [
 	return fields, actions, err
 }
 
-// conflictsOf returns the conflicting fields of a record. One of an unknown kind and the stub of a moved ticket need no decision.
+// conflictsOf returns the conflicting fields of a record. One of an unknown kind and the stub of a moved ticket need no decision, and
+// the conflict of a merged duplicate is decided on the record that was kept.
 func conflictsOf(v *Reviewer, id record.ID) (all []conflictedField, err error) {
 	state, err := v.Store.View(id)
-	if state == nil || sitemove.MovedTo(state) != "" {
+	if state == nil || sitemove.MovedTo(state) != "" || succession.MergedInto(state) != (record.ID{}) {
 		return nil, err
 	}
 	if kind, known := v.Kinds.Kind(state.Kind); known {
