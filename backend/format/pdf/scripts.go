@@ -145,7 +145,7 @@ func (d *Document) loadSystemFonts() []systemFont {
 		content := readFont(path)
 		if font := parseFont(content); font != nil {
 			family := fmt.Sprintf("machine%d", i)
-			d.pdf.AddUTF8FontFromBytes(family, "", content)
+			d.addFont(family, "", content)
 			d.systemFonts = append(d.systemFonts, systemFont{family, font})
 		}
 	}

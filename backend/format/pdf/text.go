@@ -1,6 +1,7 @@
 package pdf
 
 import (
+	"bytes"
 	"cmp"
 	"strings"
 	"unicode"
@@ -27,11 +28,16 @@ const family = "text"
 
 // addFonts embeds the built-in regular, bold, oblique and monospace fonts.
 func (d *Document) addFonts() {
-	// From bytes: the library does not find fonts by absolute paths.
-	d.pdf.AddUTF8FontFromBytes(family, string(plain), dejavusanscondensed.TTF)
-	d.pdf.AddUTF8FontFromBytes(family, string(bold), dejavusanscondensedbold.TTF)
-	d.pdf.AddUTF8FontFromBytes(family, string(oblique), dejavusanscondensedoblique.TTF)
-	d.pdf.AddUTF8FontFromBytes(string(mono), "", dejavusansmono.TTF)
+	d.addFont(family, string(plain), dejavusanscondensed.TTF)
+	d.addFont(family, string(bold), dejavusanscondensedbold.TTF)
+	d.addFont(family, string(oblique), dejavusanscondensedoblique.TTF)
+	d.addFont(string(mono), "", dejavusansmono.TTF)
+}
+
+// addFont embeds a font from its bytes, because the library does not find fonts by absolute paths. It gets a copy, because it writes into
+// them while other documents may be reading.
+func (d *Document) addFont(family, style string, content []byte) {
+	d.pdf.AddUTF8FontFromBytes(family, style, bytes.Clone(content))
 }
 
 // run is a piece of text in one style.
