@@ -55,6 +55,7 @@ TABLE
 }
 named_stages() {
   cat <<'TABLE'
+layout        20 alone    every screen fits every window size in German, and has no WCAG violations
 race          90 alone    the Go tests of all packages with the race detector, including those that the stage "go" leaves out
 wine          60 alone    the Windows tests of storage, backup, upgrade and self-update, and both installers, under Wine 10 (needs root)
 TABLE
@@ -256,9 +257,11 @@ stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/ho
 stage_specimen() { build_frontend && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" .; }
 
 # The journeys need the program, a second build of it with a test-only record kind, and a browser.
-stage_journeys() { build_static && stage_specimen && run_journeys --grep-invert "$daily_journeys"; }
+stage_journeys() { build_static && stage_specimen && run_journeys --grep-invert "$daily_journeys|$layout_journey"; }
+stage_layout() { build_static && run_journeys --grep "$layout_journey"; }
 
 daily_journeys='(^|[ /])(first-run|agent|offline)\.journey\.ts'
+layout_journey='(^|[ /])layout\.journey\.ts'
 
 stage_daily_work() {
   chromium_path >/dev/null || { report_not_checked "the journeys in a browser, because Chromium is not installed"; return 0; }
@@ -325,6 +328,7 @@ required_package_groups() {
     window) echo compile window look ;;
     installed) echo compile window look install scripts ;;
     journeys) echo browse servers ;;
+    layout) echo browse ;;
     backend | compile) echo compile ;;
     go) echo compile servers scripts ;;
     slow) echo compile servers scripts hosts domain ;;
