@@ -206,17 +206,20 @@ stage_compile() {
 
 stage_old_releases() { HOLDFAST_BINARY=$bin/holdfast CGO_ENABLED=0 go_test -count=1 -run TestReleasesBuild ./app/apptest/scenario; }
 
-# With -run, the extended tests are included; see backend/core/testtier.
+# race_test PACKAGE…: with -run, the extended tests are included; see backend/core/testtier.
+race_test() {
+  local slow
+  slow=$(testplan slow-tests) && with_race go_test -p 3 -count=1 -run . -skip "$slow" "$@"
+}
+
 stage_go() {
-  local packages slow
-  packages=$(race_packages | in_waiting_order) && slow=$(testplan slow-tests) || return 1
-  with_race go_test -p 3 -count=1 -run . -skip "$slow" $packages
+  local packages
+  packages=$(race_packages | in_waiting_order) && race_test $packages
 }
 
 stage_race() {
-  local packages slow
-  packages=$(go list ./... | grep -vE '/(app/apptest/scenario|sync/sim)$') && slow=$(testplan slow-tests) || return 1
-  with_race go_test -p 3 -count=1 -run . -skip "$slow" $packages
+  local packages
+  packages=$(go list ./... | grep -vE '/(app/apptest/scenario|sync/sim)$') && race_test $packages
 }
 
 # Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
