@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/web"
@@ -41,5 +42,5 @@ func reassignApproval(ctx context.Context, r *site.ReadContext, state *record.St
 	if err != nil {
 		return site.RecordView{}, err
 	}
-	return r.RecordResponse(r.Desk.Approvals().Reassign(ctx, r.Actor, state.ID, from, to))
+	return r.RecordResponse(approvals.Reassign(ctx, r.Desk, r.Actor, state.ID, from, to))
 }

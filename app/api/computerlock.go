@@ -10,6 +10,7 @@ import (
 	"holdfast/app/device/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
@@ -103,9 +104,9 @@ func computerOf(v *site.Services) pinlock.Computer {
 		computer.IsCodeRevoked = func(digest string, issued record.Origin) bool {
 			records := v.Desk.CommittedRecords()
 			if issued.Edit.IsZero() {
-				issued = records.CodeOrigin(device, digest)
+				issued = membership.CodeOrigin(records, device, digest)
 			}
-			return records.Losses().Revokes(issued)
+			return membership.KnownLosses(records).Revokes(issued)
 		}
 	}
 	return computer

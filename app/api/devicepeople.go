@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -74,16 +75,16 @@ func (s *routes) devicePeople(ctx context.Context, in *devicePeopleInput) (*web.
 	if err != nil {
 		return nil, err
 	}
-	sharing, people := v.Desk.Sharing(), identity.PeopleOf(device)
+	sharing, people := v.Desk, identity.PeopleOf(device)
 	view := DevicePeople{
-		People: v.Refs(people), Unavailable: sharing.Unavailable(device), Excluding: []site.Ref{},
-		MayJoin: !slices.Contains(people, v.Actor.Person) && sharing.MayJoin(v.Desk.Views(), device, v.Actor.Person),
+		People: v.Refs(people), Unavailable: membership.WhyNotShareable(sharing, device), Excluding: []site.Ref{},
+		MayJoin: !slices.Contains(people, v.Actor.Person) && sharing.MayShareDevice(v.Desk.Views(), device, v.Actor.Person),
 	}
 	if in.Newcomer == "" {
 		return web.Respond(view, nil)
 	}
 	newcomer, err := site.ParseID(in.Newcomer)
-	view.Excluding = v.Refs(sharing.ExcludingTeams(v.Desk.Views(), device, newcomer))
+	view.Excluding = v.Refs(sharing.TeamsExcluding(v.Desk.Views(), device, newcomer))
 	return web.Respond(view, err)
 }
 
@@ -114,7 +115,7 @@ func (s *routes) issueSignInCode(ctx context.Context, in *devicePersonInput) (*w
 		return nil, err
 	}
 	return web.Respond(
-		IssuedSignInCode{Code: text, Expires: code.Expires}, v.Desk.Sharing().IssueCode(ctx, v.Actor, device, code),
+		IssuedSignInCode{Code: text, Expires: code.Expires}, membership.IssueCode(ctx, v.Desk, v.Actor, device, code),
 	)
 }
 
@@ -128,5 +129,5 @@ func (s *routes) removeDevicePerson(ctx context.Context, in *devicePersonInput) 
 	if err != nil {
 		return nil, err
 	}
-	return web.Respond(emptyResponse{}, v.Desk.Sharing().Remove(ctx, v.Actor, device, person))
+	return web.Respond(emptyResponse{}, membership.RemovePerson(ctx, v.Desk, v.Actor, device, person))
 }

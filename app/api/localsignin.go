@@ -7,6 +7,7 @@ import (
 	"holdfast/app/device/pinlock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -153,9 +154,9 @@ func (s *routes) choosePIN(ctx context.Context, in *web.Body[ChoosePINRequest]) 
 	}
 	if device != nil {
 		records := v.Desk.CommittedRecords()
-		issued := records.CodeOrigin(device, proof.CodeDigest)
-		if !identity.HasLeftSince(records.Get(issued.Author), issued.At) && !records.Losses().Revokes(issued) {
-			proof.Codes, proof.CodeIssued = v.Desk.Sharing().Codes(device, person), issued
+		issued := membership.CodeOrigin(records, device, proof.CodeDigest)
+		if !identity.HasLeftSince(records.Get(issued.Author), issued.At) && !membership.KnownLosses(records).Revokes(issued) {
+			proof.Codes, proof.CodeIssued = membership.SignInCodes(v.Desk, device, person), issued
 		}
 		if err := records.Err(); err != nil {
 			return nil, err

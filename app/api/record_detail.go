@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
@@ -42,14 +43,14 @@ func getRecord(ctx context.Context, r *site.ReadContext, state *record.State) (_
 		}
 	}
 	if field := site.StateField(kind); field != "" {
-		steps, err := r.Desk.OfferedTransitionsAt(state, field, r.Actor.Person, r.Now())
+		steps, err := approvals.OfferedTransitionsAt(r.Desk, state, field, r.Actor.Person, r.Now())
 		if err != nil {
 			return RecordDetail{}, err
 		}
 		detail.Next = r.TransitionViews(state.Kind, steps)
 	}
 	if kind.Has(trait.HasApprovals) {
-		detail.Approval, detail.Unasked = r.ApprovalView(state), r.Desk.Approvals().IsUnasked(state)
+		detail.Approval, detail.Unasked = r.ApprovalView(state), r.Desk.IsUnasked(state)
 		if detail.SinceDecided, err = r.EditsSinceDecision(ctx, state.ID, state.Kind, nil); err != nil {
 			return RecordDetail{}, err
 		}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -97,11 +98,11 @@ type EraseRequest struct {
 // eraseContent permanently erases a field's values or one list entry, on all devices and from the history, and responds with the
 // record.
 func eraseContent(ctx context.Context, r *site.ReadContext, state *record.State, in *EraseRequest) (_ site.RecordView, err error) {
-	request := desk.ErasureRequest{Field: in.Field, Why: in.Why}
+	request := erasure.Request{Field: in.Field, Why: in.Why}
 	if request.Item, err = site.ParseOptionalID(in.Item); err != nil {
 		return site.RecordView{}, err
 	}
-	return r.RecordResponse(r.Desk.Erase(ctx, r.Actor, state.ID, request))
+	return r.RecordResponse(erasure.Erase(ctx, r.Desk, r.Actor, state.ID, request))
 }
 
 func createRecord(ctx context.Context, r *site.ReadContext, in *createInput) (site.RecordView, error) {

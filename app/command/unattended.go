@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/wakeup"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
@@ -60,7 +60,7 @@ func checkUnattendedStart(e *environment, o *nodeOptions) error {
 
 // checkNewSite refuses the name, code or time zone with which creating the site would fail.
 func checkNewSite(site site.SiteOptions) error {
-	founding := desk.Founding{SiteName: strings.TrimSpace(site.Name), SiteCode: strings.ToUpper(strings.TrimSpace(site.Code))}
+	founding := membership.Founding{SiteName: strings.TrimSpace(site.Name), SiteCode: strings.ToUpper(strings.TrimSpace(site.Code))}
 	_, zoneErr := sla.ZoneNamed(cmp.Or(strings.TrimSpace(site.Zone), "UTC"))
 	if err := cmp.Or(founding.Check(), zoneErr); err != nil {
 		return usageError{fault.MessageOf(err)}

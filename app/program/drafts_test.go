@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/device/drafts"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 )
 
@@ -33,8 +33,8 @@ func TestErasingAFieldDeletesItsDraft(t *testing.T) {
 	made := createTicket(t, p)
 	saveDraftText(t, p, made, "title", "Fussmatte")
 	saveDraftText(t, p, made, "description", "It rains.")
-	if _, err := p.site.desk.Erase(
-		t.Context(), p.site.actor(), made, desk.ErasureRequest{Field: "title", Why: "It was a secret"},
+	if _, err := erasure.Erase(
+		t.Context(), p.site.desk, p.site.actor(), made, erasure.Request{Field: "title", Why: "It was a secret"},
 	); err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/site/storewatch"
@@ -48,7 +49,7 @@ func BenchmarkErasure(b *testing.B) {
 				}
 			}
 			erase := onNextTicket(func(id record.ID) (*record.State, error) {
-				return p.site.desk.Erase(b.Context(), p.site.actor(), id, desk.ErasureRequest{Field: "title", Why: "A password"})
+				return erasure.Erase(b.Context(), p.site.desk, p.site.actor(), id, erasure.Request{Field: "title", Why: "A password"})
 			})
 			restrict := onNextTicket(func(id record.ID) (*record.State, error) {
 				set := record.Mutation{Op: record.OpSet, Field: record.FieldRestrictedTo, Value: record.Ref(team)}

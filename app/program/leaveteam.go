@@ -8,6 +8,7 @@ import (
 	"holdfast/app/device/upgrade"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -46,7 +47,7 @@ func (p *Program) leaveTeams(ctx context.Context, s *activeSite, spaces []record
 
 // handOver saves this device's tentative edits again in envelopes for the nodes, after which their spaces can be left.
 func (s *activeSite) handOver(ctx context.Context, edits []*record.Edit) error {
-	if err := s.desk.Restrictions().HandOver(ctx, edits); err != nil {
+	if err := restriction.HandOver(ctx, s.desk, edits); err != nil {
 		return err
 	}
 	return s.store.MarkHandedOver(context.WithoutCancel(ctx), edits)

@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"holdfast/app/device/pinlock"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/site"
 	"holdfast/sync/enrol"
 )
@@ -27,7 +27,7 @@ func (p *Program) IsRecoveryKey(text string) bool {
 	if s == nil || err != nil {
 		return false
 	}
-	recipient, err := desk.BackupRecipient(s.store)
+	recipient, err := membership.BackupRecipient(s.store)
 	if err != nil {
 		return false
 	}

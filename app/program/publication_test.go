@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -47,7 +48,7 @@ func makeAdministrator(t *testing.T, p, other *Program) {
 	person := other.site.actor().Person
 	waittest.True(t, "the person to reach the first device", func() bool { return known(p, person) })
 	_, err := p.site.desk.Edit(t.Context(), p.site.actor(), desk.Intent{Record: person, Mutations: []record.Mutation{
-		{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text(desk.RoleAdministrator)},
+		{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text(membership.RoleAdministrator)},
 	}})
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/scheduler"
@@ -68,7 +69,8 @@ func TestALargeDatabaseSaysThatItsPurgeWaitsAndRunsItAtShutdown(t *testing.T) {
 	p.site.feed.CatchUp(t.Context())
 	p.site.feed.FlushIndex(t.Context())
 	waittest.True(t, "the lists to be saved", p.site.feed.SaveSnapshot)
-	if _, err := p.site.desk.Erase(t.Context(), p.site.actor(), state.ID, desk.ErasureRequest{Field: "title", Why: "Pasted"}); err != nil {
+	erasing := erasure.Request{Field: "title", Why: "Pasted"}
+	if _, err := erasure.Erase(t.Context(), p.site.desk, p.site.actor(), state.ID, erasing); err != nil {
 		t.Fatal(err)
 	}
 	waitCommitted(t, p)
@@ -95,7 +97,8 @@ func TestAnErasureLeavesTheSnapshotToThePurgeAndStillAllowsAQuickStart(t *testin
 	}
 	waitCommitted(t, p)
 	saveSnapshot(t, p)
-	if _, err := p.site.desk.Erase(t.Context(), p.site.actor(), state.ID, desk.ErasureRequest{Field: "title", Why: "Pasted"}); err != nil {
+	erasing := erasure.Request{Field: "title", Why: "Pasted"}
+	if _, err := erasure.Erase(t.Context(), p.site.desk, p.site.actor(), state.ID, erasing); err != nil {
 		t.Fatal(err)
 	}
 	waitForUpkeep(t, func() bool {

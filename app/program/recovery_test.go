@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site/operations"
@@ -353,7 +354,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 	}
 	covered := p.site.store.Frontier(space).Commit
 	waittest.For(t, "the backup's coverage to reach the desktop", func() (any, bool) {
-		coverage, err := desktop.site.desk.Membership().BackupCoverage(space)
+		coverage, err := membership.BackupCoverage(desktop.site.desk, space)
 		return coverage, err == nil && coverage.Commit == covered && coverage.Generation == desktop.site.store.Frontier(space).Generation
 	})
 	later := createTentativeTicket(t, desktop)
@@ -386,13 +387,13 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		return []record.Frontier{{Space: record.SiteSpace("LYO"), Generation: 1, Commit: commit}}
 	}
 	announce := func(p *Program, commit uint64) {
-		if err := p.site.desk.Membership().AnnounceBackup(t.Context(), p.site.actor(), up(commit)); err != nil {
+		if err := membership.AnnounceBackup(t.Context(), p.site.desk, p.site.actor(), up(commit)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	announce(p, 3)
 	waittest.For(t, "a backup of commit 3", func() (any, bool) {
-		coverage, err := desktop.site.desk.Membership().BackupCoverage(record.SiteSpace("LYO"))
+		coverage, err := membership.BackupCoverage(desktop.site.desk, record.SiteSpace("LYO"))
 		return coverage, err == nil && coverage.Commit == 3
 	})
 	if err := desktop.Parts().Cluster.Pause(); err != nil {
@@ -404,7 +405,7 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	covered := func(p *Program) uint64 {
-		coverage, err := p.site.desk.Membership().BackupCoverage(record.SiteSpace("LYO"))
+		coverage, err := membership.BackupCoverage(p.site.desk, record.SiteSpace("LYO"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/itsm/sample"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
@@ -103,22 +103,22 @@ func (p *Program) checkNoSite(op string) error {
 }
 
 // newFounding completes and validates what the user entered for the new site.
-func (p *Program) newFounding(options site.SiteOptions) (desk.Founding, error) {
+func (p *Program) newFounding(options site.SiteOptions) (membership.Founding, error) {
 	deviceName, err := cluster.ParseDeviceName(options.Device)
 	if err != nil {
-		return desk.Founding{}, err
+		return membership.Founding{}, err
 	}
-	founding := desk.Founding{
+	founding := membership.Founding{
 		SiteName: strings.TrimSpace(options.Name), SiteCode: strings.ToUpper(strings.TrimSpace(options.Code)),
 		PersonName: strings.TrimSpace(options.Person),
 		DeviceName: cmp.Or(deviceName, cluster.DefaultDeviceName()), Device: p.folder.Device.PublicKey(),
 	}
 	zone, err := sla.ZoneNamed(cmp.Or(strings.TrimSpace(options.Zone), p.ComputerZone().String()))
 	if err != nil {
-		return desk.Founding{}, err
+		return membership.Founding{}, err
 	}
 	if options.Currency != "" && !money.IsCode(money.Code(options.Currency)) {
-		return desk.Founding{}, fault.New(fault.Invalid, "program.CreateSite", i18n.T(
+		return membership.Founding{}, fault.New(fault.Invalid, "program.CreateSite", i18n.T(
 			"program.unknownCurrency", "“{{.value}}” is not a currency. Enter its three-letter code, such as USD.",
 			"value", options.Currency,
 		))
@@ -127,7 +127,7 @@ func (p *Program) newFounding(options site.SiteOptions) (desk.Founding, error) {
 	if p.config.Role == Desktop || founding.PersonName != "" {
 		person, err := uuid.NewV7()
 		if err != nil {
-			return desk.Founding{}, err
+			return membership.Founding{}, err
 		}
 		founding.Person = person
 	}
@@ -167,10 +167,10 @@ func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership,
 
 // writeFirstRecords writes a new site's first records and configuration, and the starter pack and sample organisation if requested, and
 // waits until they are committed.
-func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, options site.SiteOptions) error {
+func (p *Program) writeFirstRecords(ctx context.Context, founding membership.Founding, options site.SiteOptions) error {
 	s := p.site
 	founding.Address = s.cluster.Address()
-	first, err := s.desk.Membership().Found(ctx, founding)
+	first, err := membership.Found(ctx, s.desk, founding)
 	if err != nil {
 		return err
 	}

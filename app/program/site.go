@@ -20,6 +20,9 @@ import (
 	"holdfast/backend/core/feature"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
+	"holdfast/backend/desk/parts"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
@@ -203,7 +206,7 @@ func (s *activeSite) startDesk(ctx context.Context) error {
 		return err
 	}
 	s.replica.Desk = s.desk
-	s.store.SetRouter(desk.StoreRouter(s.desk))
+	s.store.SetRouter(restriction.StoreRouter(s.desk))
 	return nil
 }
 
@@ -233,11 +236,10 @@ func (s *activeSite) configsyncConfig() configsync.Config {
 
 // newDesk returns a desk that asks rulebook for the current rules each time.
 func (s *activeSite) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
-	return desk.New(desk.Config{
+	return parts.NewDesk(desk.Config{
 		Store: saved, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, IsSystemDevice: s.replica.IsLatestFounder,
-		Log:             s.program.config.Log,
-		VerifyAdmission: s.replica.VerifyAdmission,
-		Backlinks:       func(id record.ID) []record.ID { return s.tables.LinkingTo(id) },
+		Log:       s.program.config.Log,
+		Backlinks: func(id record.ID) []record.ID { return s.tables.LinkingTo(id) },
 		Having: func(kind string, wanted map[string][]string) []record.ID {
 			if s.tables == nil || s.tables.For(kind) == nil {
 				return nil // the lists are not built yet
@@ -394,11 +396,11 @@ func (s *activeSite) startImports(context.Context) error {
 		Tables: func() *query.Tables { return s.tables }, CatchUp: func(ctx context.Context) { s.feed.CatchUp(ctx) },
 		Configuration: func() *config.Configuration { return s.config.Published().Configuration() },
 		May:           s.desk.Has,
-		Predict: func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error) {
-			return s.desk.Predict(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()), newTeams...)
+		Predict: func(draft record.Draft, newTeams ...record.ID) (leader.Prediction, error) {
+			return leader.Predict(s.desk, s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()), newTeams...)
 		},
 		ValidateInput: func(ctx context.Context, draft record.Draft) error { return site.ValidateInput(ctx, s.services, draft) },
-		Zone:          s.zone, DefaultRestriction: s.desk.Restrictions().PredictDefault,
+		Zone:          s.zone, DefaultRestriction: s.desk.PredictDefault,
 		LogMapping: s.config.LogMapping, Initial: s.desk.InitialState, RequiredFields: s.desk.RequiredOnCreation, Phase: s.desk.Phase,
 		JournalPath: s.program.folder.Path("imports.jsonl"), IsEncrypted: s.program.folder.Key != nil, Desk: s.desk,
 		MappingsPath: s.savedMappingsFile(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,

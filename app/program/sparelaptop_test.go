@@ -19,6 +19,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -435,15 +436,15 @@ func TestAdmissionWithoutANodeIsRefused(t *testing.T) {
 func TestTheLeaderParksAnAdmissionThatDiffersFromItsCertificate(t *testing.T) {
 	s := newSpareSite(t)
 	ana, ben := s.ana.site.actor().Person, s.ben.site.actor().Person
-	device, membership := s.unrecordedSpare(s.anasGrant(), ben, time.Now())
+	device, spare := s.unrecordedSpare(s.anasGrant(), ben, time.Now())
 	id := identity.DeviceRecord(device.ID())
 	genuine := func() record.Draft {
-		draft := record.Draft{Space: record.Organisation, Author: ana, Action: desk.ActionAdmitOffline}
+		draft := record.Draft{Space: record.Organisation, Author: ana, Action: membership.ActionAdmitOffline}
 		draft.Mutations = []record.Mutation{{Op: record.OpCreate, Record: id, Kind: identity.Device}}
 		for _, field := range []record.Pair{
 			{Field: identity.FieldPerson, Value: record.Ref(ben)},
 			{Field: identity.FieldRole, Value: record.Text(identity.RoleDesktop)},
-			{Field: identity.FieldAdmissionCertificate, Value: record.Text(base64.StdEncoding.EncodeToString(membership.Certificate))},
+			{Field: identity.FieldAdmissionCertificate, Value: record.Text(base64.StdEncoding.EncodeToString(spare.Certificate))},
 			{Field: identity.FieldTitle, Value: record.Text("Spare")},
 			{Field: identity.FieldSite, Value: record.Text("LYO")},
 			{Field: identity.FieldKey, Value: record.Text(hex.EncodeToString(device.PublicKey()))},
@@ -483,7 +484,7 @@ func TestTheLeaderParksAnAdmissionThatDiffersFromItsCertificate(t *testing.T) {
 		}},
 		"a further record": {s.ana, func(d *record.Draft) {
 			d.Mutations = append(d.Mutations, record.Mutation{
-				Op: record.OpAdd, Record: ben, Field: identity.FieldRoles, Value: record.Text(desk.RoleAdministrator),
+				Op: record.OpAdd, Record: ben, Field: identity.FieldRoles, Value: record.Text(membership.RoleAdministrator),
 			})
 		}},
 	} {

@@ -7,7 +7,7 @@ import (
 	"holdfast/app/device/vault"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/sync/enrol"
 )
 
@@ -30,7 +30,7 @@ func (p *Program) UnconfirmedSecrets() (drafts.Secrets, error) {
 	if saved.RecoveryKey == "" {
 		return saved, nil
 	}
-	recipient, err := desk.BackupRecipient(s.store)
+	recipient, err := membership.BackupRecipient(s.store)
 	if err != nil {
 		return drafts.Secrets{}, err
 	}

@@ -12,7 +12,7 @@ import (
 
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
 	"holdfast/backend/engine/trait"
@@ -115,7 +115,8 @@ func TestRowsThatHaveLeftTheMemoryAreListedAndErased(t *testing.T) {
 	release()
 	checkListsEqualRebuilt(t, p)
 	release()
-	if _, err := p.site.desk.Erase(t.Context(), p.site.actor(), id, desk.ErasureRequest{Field: trait.FieldTitle, Why: "Test"}); err != nil {
+	erasing := erasure.Request{Field: trait.FieldTitle, Why: "Test"}
+	if _, err := erasure.Erase(t.Context(), p.site.desk, p.site.actor(), id, erasing); err != nil {
 		t.Fatal(err)
 	}
 	waittest.True(t, "the erasure to be applied", func() bool { return p.site.store.Redactions() > 0 })
@@ -150,7 +151,8 @@ func TestAnErasureIsFollowedByANewSnapshotWithoutItsText(t *testing.T) {
 	fill(t, p, bulkTickets)
 	id := createTicket(t, p)
 	saveSnapshot(t, p)
-	if _, err := p.site.desk.Erase(t.Context(), p.site.actor(), id, desk.ErasureRequest{Field: trait.FieldTitle, Why: "Test"}); err != nil {
+	erasing := erasure.Request{Field: trait.FieldTitle, Why: "Test"}
+	if _, err := erasure.Erase(t.Context(), p.site.desk, p.site.actor(), id, erasing); err != nil {
 		t.Fatal(err)
 	}
 	waittest.True(t, "the erasure to be applied", func() bool { return p.site.store.Redactions() > 0 })

@@ -6,11 +6,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// amounts holds a record's amounts and its stored currency by field. Wherever two currencies meet, they are one value.
-type amounts map[string]record.Value
+// Amounts holds a record's amounts and its stored currency by field. Wherever two currencies meet, they are one value.
+type Amounts map[string]record.Value
 
-// amountFields returns the names of a kind's amounts and then that of their currency, or none if it has no amounts.
-func (d *Desk) amountFields(kindName string) (names []string) {
+// AmountFields returns the names of a kind's amounts and then that of their currency, or none if it has no amounts.
+func (d *Desk) AmountFields(kindName string) (names []string) {
 	kind, known := d.Kinds().Kind(kindName)
 	for i := 0; known && i < len(kind.Fields); i++ {
 		if kind.Fields[i].Type == record.TypeMoney {
@@ -23,16 +23,16 @@ func (d *Desk) amountFields(kindName string) (names []string) {
 	return append(names, record.FieldCurrency)
 }
 
-func (d *Desk) amountsOf(state *record.State) amounts {
-	all := amounts{}
-	for _, name := range d.amountFields(state.Kind) {
+func (d *Desk) AmountsOf(state *record.State) Amounts {
+	all := Amounts{}
+	for _, name := range d.AmountFields(state.Kind) {
 		all[name] = state.Shown(name)
 	}
 	return all
 }
 
-// isEmpty reports whether there is no amount, whatever the currency.
-func (a amounts) isEmpty() bool {
+// IsEmpty reports whether there is no amount, whatever the currency.
+func (a Amounts) IsEmpty() bool {
 	for name, value := range a {
 		if name != record.FieldCurrency && len(value) > 0 {
 			return false
@@ -41,7 +41,7 @@ func (a amounts) isEmpty() bool {
 	return true
 }
 
-func (d *Desk) currencyOf(a amounts) string {
+func (d *Desk) CurrencyOf(a Amounts) string {
 	return d.Rulebook().Currencies.Resolve(a[record.FieldCurrency].AsText())
 }
 
@@ -54,14 +54,14 @@ func (d *Desk) CurrencyFor(state *record.State) string {
 	return d.Rulebook().Currencies.Resolve(stored)
 }
 
-// replaceAmounts returns the mutations after which a record has exactly the wanted amounts and currency, without conflicting values.
-func (d *Desk) replaceAmounts(state *record.State, wanted amounts) (mutations []record.Mutation) {
-	for _, name := range d.amountFields(state.Kind) {
+// ReplaceAmounts returns the mutations after which a record has exactly the wanted amounts and currency, without conflicting values.
+func (d *Desk) ReplaceAmounts(state *record.State, wanted Amounts) (mutations []record.Mutation) {
+	for _, name := range d.AmountFields(state.Kind) {
 		value := wanted[name]
 		isOther := func(held record.Held) bool { return !held.Value.Equal(value) }
 		differs := !state.Shown(name).Equal(value) || slices.ContainsFunc(state.Fields[name].Values, isOther)
 		if name == record.FieldCurrency {
-			code := d.currencyOf(wanted)
+			code := d.CurrencyOf(wanted)
 			if differs = code != d.CurrencyFor(state); code != "" {
 				value = record.Text(code)
 			}
@@ -75,9 +75,9 @@ func (d *Desk) replaceAmounts(state *record.State, wanted amounts) (mutations []
 
 // HasAmountsBesides reports whether a record has an amount in any but the named fields, which a new currency would relabel.
 func HasAmountsBesides(d *Desk, state *record.State, fields ...string) bool {
-	others := d.amountsOf(state)
+	others := d.AmountsOf(state)
 	for _, name := range fields {
 		delete(others, name)
 	}
-	return !others.isEmpty()
+	return !others.IsEmpty()
 }

@@ -23,9 +23,9 @@ func assignedState(machine *workflow.Machine) string {
 // the required fields and the author's roles allow it. When the assignee of a record in the assigned state is removed, it returns the
 // transition back. It returns nil for imports, for edits that change an existing record's status themselves, and for an automatic
 // assignment, after which nobody has seen the record yet.
-func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
-	kind, known := d.desk.Kinds().Kind(state.Kind)
-	machine, hasWorkflow := d.desk.WorkflowOf(state)
+func (d *Desk) assignmentTransition(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.WorkflowOf(state)
 	if _, isAutomatic := trait.AutomaticAssignment(state); !known || !hasWorkflow || e.Action == ActionImport || isAutomatic {
 		return nil
 	}
@@ -37,15 +37,15 @@ func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *r
 	if before == nil {
 		before = &record.State{}
 	}
-	status := workflowField(kind)
+	status := WorkflowField(kind)
 	now, was := state.Shown(status).AsText(), before.Shown(status).AsText()
 	agent, former := state.Shown(trait.FieldAssignee), before.Shown(trait.FieldAssignee)
-	filled := func(field string) bool { return isFilled(state, field) }
+	filled := func(field string) bool { return IsFilled(state, field) }
 	switch {
 	case was != "" && now != was: // the edit has a transition of its own
 		return nil
 	case now == machine.Initial() && len(agent) > 0 && !agent.Equal(former):
-		if len(machine.Missing(now, to, filled)) > 0 || d.checkTransitionRoles(r, machine, e, now, to) != nil {
+		if len(machine.Missing(now, to, filled)) > 0 || d.CheckTransitionRoles(r, machine, e, now, to) != nil {
 			return nil
 		}
 	case now == to && len(agent) == 0 && len(former) > 0:

@@ -8,7 +8,6 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/service/automation"
 )
 
 // guardAttestations refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a risk
@@ -21,7 +20,7 @@ func guardAttestations(c *GuardContext) (*record.Reason, error) {
 		if state == nil || m.Op.Redacts() {
 			continue
 		}
-		if c.Action == ActionImport && c.IsAdministrator && state.Created.On != 0 && (m.Op != record.OpSet || !isManagedHere(state)) {
+		if c.Action == ActionImport && c.IsAdministrator && state.Created.On != 0 && (m.Op != record.OpSet || !IsManagedHere(state)) {
 			continue
 		}
 		edit.Mutation = m
@@ -46,7 +45,7 @@ func guardAuthorship(c *GuardContext) (*record.Reason, error) {
 		case (byOther || m.On != 0) && isPersonal, byOther && isStatement(c, m):
 			message := i18n.T("desk.answerForOther", "This answer cannot be given in the name of another person.")
 			if c.Action == ActionImport {
-				message = importedStatementMessage
+				message = ImportedStatementMessage
 			}
 			return record.NewReason("not_author", message, nil), nil
 		}
@@ -54,7 +53,7 @@ func guardAuthorship(c *GuardContext) (*record.Reason, error) {
 	return nil, nil
 }
 
-var importedStatementMessage = i18n.T(
+var ImportedStatementMessage = i18n.T(
 	"desk.importedStatement",
 	"Only an administrator can import votes, ratings and other statements of people, as the history of a new record. "+
 		"Remove them from the file, or ask an administrator.",
@@ -64,41 +63,17 @@ var importedStatementMessage = i18n.T(
 func isStatement(c *GuardContext, m *record.Mutation) bool {
 	kind := c.KindOf(m.Record)
 	if c.Desk.RulesOf(kind).Protects != "" || kind == Repository || c.Desk.Kinds().Has(kind, trait.Privileged) {
-		return !slices.Contains(commentLists, m.Field)
+		return !slices.Contains(CommentLists, m.Field)
 	}
 	machine, hasWorkflow := c.Desk.Workflow(kind)
 	return hasWorkflow && m.Op == record.OpTransition &&
 		slices.ContainsFunc(machine.States(), func(from workflow.State) bool { return machine.IsDecision(from.Key, m.Value.AsText()) })
 }
 
-// guardVotes lets people vote only in their own name and in an open round. Votes, rounds and rule runs are imported only as history.
-func guardVotes(c *GuardContext) (*record.Reason, error) {
-	mutations := c.Mutations
-	if c.Action == ActionImport {
-		mutations = nil
-		for i := range c.Mutations {
-			if !c.RestoresHistory(c.Mutations[i].Record) {
-				mutations = append(mutations, c.Mutations[i])
-			}
-		}
-	}
-	if c.IsAutomated && KeepsMeaning(record.ID{}, c.Action) { // a mention that follows a merge stays unread
-		mutations = slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return clearsMention(&m) })
-	}
-	isForged := func(m record.Mutation) bool {
-		isVoting := m.Field == trait.FieldVotes || m.Field == trait.FieldApprovals || m.Field == trait.FieldDeciders
-		return c.Action == ActionImport && (isVoting || m.Field == automation.Field) || c.IsAutomated && isVoting
-	}
-	if slices.ContainsFunc(mutations, isForged) {
-		return Forbidden(importedStatementMessage), nil
-	}
-	return c.Desk.Approvals().validatePersonalStatements(c.Reader, c.Author, mutations)
-}
-
 // Overwrites reports whether a mutation gives one of the fields a new value. Choosing between conflicting values does not.
 func Overwrites(state *record.State, m *record.Mutation, fields ...string) bool {
 	return slices.ContainsFunc(m.Pairs(), func(pair record.Pair) bool {
-		return slices.Contains(fields, pair.Field) && !holdsValue(state, pair) && !state.Shown(pair.Field).Equal(pair.Value)
+		return slices.Contains(fields, pair.Field) && !HoldsValue(state, pair) && !state.Shown(pair.Field).Equal(pair.Value)
 	})
 }
 

@@ -16,16 +16,16 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// actionAutomate is the action of the system edits that run an automation rule.
-const actionAutomate = "automate"
+// ActionAutomate is the action of the system edits that run an automation rule.
+const ActionAutomate = "automate"
 
 // triggerRules returns the mutations that log a pending run for each automation rule that an edit triggers on a record with a workflow.
 // Imports, copied entries, reassignments and mere bookkeeping trigger none. The rule's actions follow in a separate edit, so that the
 // history tells them apart. derived holds the edit's other consequences.
-func (d *Decider) triggerRules(
+func (d *Desk) triggerRules(
 	r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation,
 ) []record.Mutation {
-	rules := d.desk.Rulebook().Automation
+	rules := d.Rulebook().Automation
 	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionCopyEntries || e.Action == ActionSucceed || IsBookkeeping(e) {
 		return nil
 	}
@@ -40,18 +40,18 @@ func (d *Decider) triggerRules(
 			continue
 		}
 		seen[state.ID] = true
-		kind, known := d.desk.Kinds().Kind(state.Kind)
+		kind, known := d.Kinds().Kind(state.Kind)
 		before, err := r.Committed(state.ID)
 		if !known || !kind.Has(trait.HasWorkflow) || err != nil {
 			continue
 		}
 		moment := momentOf(e, before, state, derived)
 		if e.Action == ActionReplaceRemoved {
-			moment.Changed = withoutReplacements(d.desk, kind, before, state, moment.Changed)
+			moment.Changed = withoutReplacements(d, kind, before, state, moment.Changed)
 		}
 		chain := ruleChain(e)
 		for j := range rules {
-			if WithCurrentNames(d.desk, &rules[j], kind, state).Fires(kind, moment, d.desk.RefersByID(r, rules[j].Do.File)) {
+			if WithCurrentNames(d, &rules[j], kind, state).Fires(kind, moment, d.RefersByID(r, rules[j].Do.File)) {
 				run := automation.NewRun(&rules[j], state.ID, e.ID.String(), chain)
 				runs = append(runs, run.Mutation(state.ID))
 			}
@@ -84,7 +84,7 @@ func momentOf(e *record.Edit, before, after *record.State, derived []record.Muta
 		if value, isDerived := derivedValues[field]; isDerived {
 			return valueAsList(value)
 		}
-		return valuesIn(after, field)
+		return ValuesIn(after, field)
 	}
 	m := &automation.Moment{Created: before == nil, Value: now}
 	fields := make([]string, 0, len(after.Fields))
@@ -95,7 +95,7 @@ func momentOf(e *record.Edit, before, after *record.State, derived []record.Muta
 		fields = append(fields, field)
 	}
 	for _, field := range fields {
-		if before != nil && !slices.EqualFunc(valuesIn(before, field), now(field), record.Value.Equal) {
+		if before != nil && !slices.EqualFunc(ValuesIn(before, field), now(field), record.Value.Equal) {
 			m.Changed = append(m.Changed, field)
 		}
 	}
@@ -115,8 +115,8 @@ func momentOf(e *record.Edit, before, after *record.State, derived []record.Muta
 	return m
 }
 
-// valuesIn returns the members of a set field, or the displayed value of any other field.
-func valuesIn(state *record.State, name string) []record.Value {
+// ValuesIn returns the members of a set field, or the displayed value of any other field.
+func ValuesIn(state *record.State, name string) []record.Value {
 	field := state.Fields[name]
 	if field.Rule != record.RuleSet {
 		return valueAsList(state.Shown(name))
@@ -138,7 +138,7 @@ func valueAsList(value record.Value) []record.Value {
 
 // ruleChain returns the automation rules whose runs led to an edit, including its own. It returns nil for any other edit.
 func ruleChain(e *record.Edit) []string {
-	if e.Action != actionAutomate {
+	if e.Action != ActionAutomate {
 		return nil
 	}
 	for i := range e.Mutations {
@@ -176,7 +176,7 @@ func (d *Desk) AutomationEdit(r record.Reader, state *record.State) *record.Draf
 	rules := d.Rulebook().Automation
 	at := slices.IndexFunc(rules, func(rule automation.Rule) bool { return rule.Key == run.Rule })
 	failure := i18n.Verbatim(automation.FailureRuleRemoved)
-	draft := SystemDraft(state.Space, actionAutomate, nil)
+	draft := SystemDraft(state.Space, ActionAutomate, nil)
 	if at >= 0 {
 		if carriedOut, err := d.ruleDraft(r, state, &rules[at], &run); err != nil {
 			failure = fault.MessageOf(err)
@@ -194,7 +194,7 @@ func (d *Desk) AutomationEdit(r record.Reader, state *record.State) *record.Draf
 // ruleDraft returns the edit of one rule run on behalf of the rule's publisher. It fails if they could not make it by hand.
 func (d *Desk) ruleDraft(r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run) (record.Draft, error) {
 	mutations, err := d.ruleMutations(r, state, rule, run)
-	draft := SystemDraft(state.Space, actionAutomate, mutations)
+	draft := SystemDraft(state.Space, ActionAutomate, mutations)
 	if err != nil || len(mutations) == 0 {
 		return draft, err
 	}
@@ -226,7 +226,7 @@ func (d *Desk) ruleMutations(
 		return nil, err
 	}
 	writeCurrentNames(d, do.File, kind, state, requested)
-	mutations, err := EffectiveMutations(d, state, actionAutomate, requested)
+	mutations, err := EffectiveMutations(d, state, ActionAutomate, requested)
 	if err != nil {
 		return nil, err
 	}
@@ -237,7 +237,7 @@ func (d *Desk) ruleMutations(
 	if len(mutations) == 0 {
 		return nil, nil
 	}
-	return d.PrepareMutations(state, record.ID{}, actionAutomate, mutations)
+	return d.PrepareMutations(state, record.ID{}, ActionAutomate, mutations)
 }
 
 // actionComments returns the reply and the note of an automation action, with their placeholders filled in.
@@ -281,14 +281,14 @@ func (d *Desk) actionMutations(
 			with = append(with, record.Pair{Field: field.Name, Value: value})
 			continue
 		}
-		mutations = append(mutations, initialMutation(field, record.ID{}, value))
+		mutations = append(mutations, InitialMutation(field, record.ID{}, value))
 		if field.Name == trait.FieldPriority && do.Fields[trait.FieldPriorityReason] == "" {
 			mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: trait.FieldPriorityReason, Value: record.Text(label)})
 		}
 	}
 	if do.Status != "" {
 		mutations = append(mutations, record.Mutation{
-			Op: record.OpTransition, Field: workflowField(kind), Value: record.Text(do.Status), With: with,
+			Op: record.OpTransition, Field: WorkflowField(kind), Value: record.Text(do.Status), With: with,
 		})
 	}
 	for _, tag := range do.Tags {

@@ -82,10 +82,10 @@ func (d *Desk) BulkEdit(ctx context.Context, actor Actor, intents []Intent, dryR
 		result.Changed = append(result.Changed, BulkEdited{Record: intent.Record})
 		if intent.Action != ActionUndo { // an undo restores a different value on each record
 			result.countEffects(state, mutations, intent.Kept)
-			if len(own) > 1 && isClaimOnStart(own[1].Action, own[1].Mutations) {
+			if len(own) > 1 && IsClaimOnStart(own[1].Action, own[1].Mutations) {
 				result.effectOn(state.Kind, trait.FieldAssignee, record.Ref(actor.Person)).Filled++
 			}
-			if d.Restrictions().locksOutAssignee(state, own) {
+			if d.locksOutAssignee(state, own) {
 				result.effectOn(state.Kind, trait.FieldAssignee, nil).Replaced++
 			}
 		}

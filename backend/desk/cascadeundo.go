@@ -81,7 +81,7 @@ var editedSince = i18n.T("desk.editedSince", "It has been edited since. Change t
 
 // undoEffect returns the drafts that undo what the action which cause begins did to one record, or none if it did nothing there.
 func (d *Desk) undoEffect(actor Actor, state *record.State, cause *record.Edit) ([]record.Draft, error) {
-	rows, err := d.appliedHistory(state.ID)
+	rows, err := d.AppliedHistory(state.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (d *Desk) undoEffect(actor Actor, state *record.State, cause *record.Edit) 
 		}
 		isDerived := func(_ string, field record.Definition) bool {
 			isWritten := slices.ContainsFunc(effect.Mutations, func(m record.Mutation) bool { return m.Writes(field.Name) })
-			return field.Name == trait.FieldPriority || !isWritten && !slices.Contains(d.hooks.reasonFields(), field.Name)
+			return field.Name == trait.FieldPriority || !isWritten && !slices.Contains(d.ReasonFields(), field.Name)
 		}
 		intent, changed, err := d.UndoIntent(state.ID, effect.ID, rows, isDerived)
 		if err != nil || changed != "" {

@@ -59,7 +59,7 @@ func (d validator) validateChoice(kind *record.Kind, state *record.State, writte
 	choices := choose(kind.Name, field.Name)
 	key := written.Value.AsText()
 	if len(choices) == 0 || slices.ContainsFunc(choices, func(c record.Choice) bool { return c.Key == key }) ||
-		state != nil && holdsValue(state, written) {
+		state != nil && HoldsValue(state, written) {
 		return nil
 	}
 	for _, earlier := range d.Rulebook().Lineage.Choices(kind.Name, field.Name) {
@@ -88,8 +88,8 @@ func (d validator) validateChoice(kind *record.Kind, state *record.State, writte
 	)
 }
 
-// holdsValue reports whether a field holds a value, as a set member or as one of its possibly conflicting values.
-func holdsValue(state *record.State, written record.Pair) bool {
+// HoldsValue reports whether a field holds a value, as a set member or as one of its possibly conflicting values.
+func HoldsValue(state *record.State, written record.Pair) bool {
 	field := state.Fields[written.Field]
 	return slices.ContainsFunc(field.Values, func(current record.Held) bool { return current.Value.Equal(written.Value) }) ||
 		slices.ContainsFunc(field.Elements, func(element record.Element) bool { return element.Value.Equal(written.Value) })

@@ -59,22 +59,22 @@ func (d *Desk) withRestoredFields(state *record.State, mutations []record.Mutati
 // closingReasons are the fields that say how the work on a record ended. They are cleared when it is reopened.
 var closingReasons = []string{trait.FieldResolutionCode, trait.FieldResolutionText, trait.FieldCancelReason}
 
-// reasonFields returns the fields that belong to a status and can expire with it.
-func (h *hooks) reasonFields() []string {
-	return slices.Concat(h.fields.StateReasons, closingReasons, []string{trait.FieldHeldUntil})
+// ReasonFields returns the fields that belong to a status and can expire with it.
+func (d *Desk) ReasonFields() []string {
+	return slices.Concat(d.hooks.fields.StateReasons, closingReasons, []string{trait.FieldHeldUntil})
 }
 
-// clearExpiredReasons returns the mutations that clear the reason fields of the state that the transition m leaves, so that the next
+// ClearExpiredReasons returns the mutations that clear the reason fields of the state that the transition m leaves, so that the next
 // hold or rejection needs its own. They also clear the end time of a hold that is over, and the resolution or cancellation reason of a
 // reopened record.
-func (d *Decider) clearExpiredReasons(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
-	machine, ok := d.desk.WorkflowOf(state)
+func (d *Desk) ClearExpiredReasons(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
+	machine, ok := d.WorkflowOf(state)
 	before, err := r.Committed(state.ID)
 	if !ok || err != nil || before == nil {
 		return nil
 	}
 	from, to := before.Text(m.Field), m.Value.AsText()
-	expired := d.desk.hooks.expiredReasons(machine, from, to)
+	expired := d.ExpiredReasons(machine, from, to)
 	if reopensOnTheWay(machine, e, from, m) {
 		for _, field := range closingReasons {
 			if _, isSet := ValuesSetBy(e.Mutations)[state.ID][field]; !isSet && !slices.Contains(machine.Required("", to), field) {
@@ -91,13 +91,13 @@ func (d *Decider) clearExpiredReasons(r record.Reader, e *record.Edit, state *re
 	return derived
 }
 
-// expiredReasons returns the fields that lose their meaning with a change of status.
-func (h *hooks) expiredReasons(machine *workflow.Machine, from, to string) (fields []string) {
+// ExpiredReasons returns the fields that lose their meaning with a change of status.
+func (d *Desk) ExpiredReasons(machine *workflow.Machine, from, to string) (fields []string) {
 	if machine.Phase(to) != workflow.Paused {
 		fields = append(fields, trait.FieldHeldUntil)
 	}
 	left, entered := machine.Required("", from), machine.Required("", to)
-	for _, field := range h.fields.StateReasons {
+	for _, field := range d.hooks.fields.StateReasons {
 		if slices.Contains(left, field) {
 			fields = append(fields, field)
 		}

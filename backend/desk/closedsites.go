@@ -113,7 +113,7 @@ func (c *RecordCache) ClosedSiteCodes() (codes []string) {
 // checkSiteTakesWork fails if a person creates a numbered record at a closed site. A task belongs to existing work. What has happened
 // already, offline or on a phone, is accepted, so the leader does not repeat this check.
 func checkSiteTakesWork(d *Desk, op string, draft record.Draft) error {
-	if draft.Author == (record.ID{}) || draft.Space.Site() == "" || !d.clientActedAt.IsZero() || op == opRetry {
+	if draft.Author == (record.ID{}) || draft.Space.Site() == "" || d.IsClientAction() || op == OpRetry {
 		return nil
 	}
 	for i := range draft.Mutations {
@@ -123,3 +123,5 @@ func checkSiteTakesWork(d *Desk, op string, draft record.Draft) error {
 	}
 	return nil
 }
+
+const OpRetry = "desk.Retry"

@@ -16,46 +16,26 @@ func ImportWithdrawal(state *record.State) record.Mutation {
 	return record.Mutation{Op: record.OpCreate, Record: state.ID, Kind: state.Kind, From: ImportReversal}
 }
 
-func isWithdrawal(e *record.Edit) bool {
-	return e != nil && len(e.Mutations) == 1 && e.Mutations[0].Op == record.OpCreate && isReversal(e.Mutations[0])
+func IsWithdrawal(e *record.Edit) bool {
+	return e != nil && len(e.Mutations) == 1 && e.Mutations[0].Op == record.OpCreate && IsReversal(e.Mutations[0])
 }
 
-// undoneRepeatedBy returns the undone record that an import creates again because it knew neither the record nor the undo, or nil.
-func (d *Decider) undoneRepeatedBy(r record.Reader, e *record.Edit) (*record.State, error) {
-	if e.Action != ActionImport || e.Author == (record.ID{}) || len(e.Mutations) == 0 || e.Mutations[0].Op != record.OpCreate ||
-		isWithdrawal(e) {
-		return nil, nil
-	}
-	existing, err := r.Committed(e.Mutations[0].Record)
-	if !returnsWhenUsed(existing) {
-		return nil, err
-	}
-	repeats, err := d.isRedundant(r, e)
-	if !repeats && err == nil {
-		repeats, err = d.repeatsImport(r, e)
-	}
-	if !repeats {
-		return nil, err
-	}
-	return existing, err
-}
-
-// refuseRestorationBy returns the reason why an import may not bring an undone record back, or nil. The record may hold more than that
+// RefuseRestorationBy returns the reason why an import may not bring an undone record back, or nil. The record may hold more than that
 // import brings, such as a role.
-func (d *Desk) refuseRestorationBy(r record.Reader, e *record.Edit, undone *record.State) (*record.Reason, error) {
-	return d.protectFacts(r, record.Draft{Author: e.Author, Action: e.Action, Mutations: restoration(undone)})
+func (d *Desk) RefuseRestorationBy(r record.Reader, e *record.Edit, undone *record.State) (*record.Reason, error) {
+	return d.ProtectFacts(r, record.Draft{Author: e.Author, Action: e.Action, Mutations: Restoration(undone)})
 }
 
 // repeatedCreations returns the committed edits in which people imported a record that existed already.
 func (c *RecordCache) repeatedCreations(state *record.State) (edits []*record.Edit) {
-	rows, err := c.desk.appliedHistory(state.ID)
+	rows, err := c.desk.AppliedHistory(state.ID)
 	c.Fail(err)
 	for _, row := range rows {
 		if row.Field != "" || row.Action != ActionImport || row.Result == "" || row.Edit == state.Created.Edit ||
 			c.desk.isOutsider(row.Author, state) {
 			continue
 		}
-		if edit := c.storedEdit(row.Edit); edit != nil && edit.Author != (record.ID{}) && edit.Creates(state.ID) && !isWithdrawal(edit) {
+		if edit := c.storedEdit(row.Edit); edit != nil && edit.Author != (record.ID{}) && edit.Creates(state.ID) && !IsWithdrawal(edit) {
 			edits = append(edits, edit)
 		}
 	}
@@ -71,9 +51,9 @@ func (d *Desk) isOutsider(person record.ID, state *record.State) bool {
 // isImportedByOthers reports whether another import has created an undone record too, has not been undone, and may bring the record back.
 func (c *RecordCache) isImportedByOthers(undone *record.State) bool {
 	return slices.ContainsFunc(c.repeatedCreations(undone), func(creation *record.Edit) bool {
-		rows, err := c.desk.appliedHistory(undone.ID)
+		rows, err := c.desk.AppliedHistory(undone.ID)
 		c.Fail(err)
-		refusal, err := c.desk.refuseRestorationBy(c.from, creation, undone)
+		refusal, err := c.desk.RefuseRestorationBy(c.from, creation, undone)
 		c.Fail(err)
 		return refusal == nil && c.undoOn(creation.ID, rows) < 0
 	})
@@ -83,7 +63,7 @@ func (c *RecordCache) isImportedByOthers(undone *record.State) bool {
 func (c *RecordCache) undoOn(creation record.EditID, rows []record.Change) int {
 	return slices.IndexFunc(rows, func(row record.Change) bool {
 		return row.Edit.Device == creation.Device && row.Action == ActionImport &&
-			(row.Field == record.FieldArchived && row.To.AsFlag() || row.Field == "" && isWithdrawal(c.storedEdit(row.Edit)))
+			(row.Field == record.FieldArchived && row.To.AsFlag() || row.Field == "" && IsWithdrawal(c.storedEdit(row.Edit)))
 	})
 }
 
@@ -123,4 +103,11 @@ func (c *RecordCache) WithoutOtherImports(
 		}
 	}
 	return rest, isShared
+}
+
+// ImportReversal is the From of a mutation with which the undo of an import restores a field that stands alone.
+const ImportReversal = "import_reversal"
+
+func IsReversal(m record.Mutation) bool {
+	return m.From == ImportReversal && m.Op != record.OpTransition
 }

@@ -24,7 +24,7 @@ func guardConfidentialTeams(c *GuardContext) (*record.Reason, error) {
 			continue
 		}
 		for _, team := range teamsAffectedBy(c.Records, m, c.KindOf(m.Record)) {
-			if identity.IsConfidential(team) && (team.Ref(identity.FieldLead) != c.Author || isInactive(c.Reader, c.Author)) {
+			if identity.IsConfidential(team) && (team.Ref(identity.FieldLead) != c.Author || IsInactive(c.Reader, c.Author)) {
 				return Forbidden(i18n.T(
 					"desk.confidentialTeam",
 					"The team “{{.team}}” has restricted records. Only its lead or a person who may grant roles can change its members, lead or name, or archive it. Ask one of them.",

@@ -21,8 +21,8 @@ var identityFields = []string{
 	record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, conversion.FieldMergedInto,
 }
 
-// carriedFields returns the fields whose values pass from a ticket of one kind to a ticket of another, apart from the restriction.
-func carriedFields(d *Desk, fromKind, toKind string) (fields []record.Definition) {
+// CarriedFields returns the fields whose values pass from a ticket of one kind to a ticket of another, apart from the restriction.
+func CarriedFields(d *Desk, fromKind, toKind string) (fields []record.Definition) {
 	from, knowsFrom := d.Kinds().Kind(fromKind)
 	to, knowsTo := d.Kinds().Kind(toKind)
 	if !knowsFrom || !knowsTo {
@@ -48,8 +48,8 @@ func CreationLike(d *Desk, source *record.State, kindName string, isWanted func(
 		Fields: map[string]record.Value{record.FieldRestrictedTo: record.Ref(source.RestrictedTo())},
 	}
 	kind, _ := d.Kinds().Kind(kindName)
-	for _, field := range carriedFields(d, source.Kind, kindName) {
-		for _, value := range valuesIn(source, field.Name) {
+	for _, field := range CarriedFields(d, source.Kind, kindName) {
+		for _, value := range ValuesIn(source, field.Name) {
 			switch {
 			case !isWanted(field.Name), field.Name == trait.FieldPriority, field.Name == trait.FieldPriorityReason,
 				d.validator().validateChoice(kind, nil, record.Pair{Field: field.Name, Value: value}) != nil:
@@ -75,7 +75,7 @@ func ConversionDraft(d *Desk, actor Actor, old *record.State, kind string, enter
 		return draft, err
 	}
 	merge := old.SetMutation(conversion.FieldMergedInto, record.Ref(c.ID))
-	noteSeenForMerge(d, old, &merge)
+	NoteSeenForMerge(d, old, &merge)
 	merge.From = old.Text(trait.FieldStatus)
 	draft.Space = old.Space
 	draft.Mutations = slices.Insert(draft.Mutations, 0, merge, old.SetMutation(conversion.FieldConverted, record.Flag(true)))
@@ -88,20 +88,43 @@ func ConversionInput(old *record.State, mutations []record.Mutation) (kind strin
 	if at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpCreate && m.Record == next }); at >= 0 {
 		kind = mutations[at].Kind
 	}
-	entered = valuesOf(next, mutations)
+	entered = ValuesOf(next, mutations)
 	maps.DeleteFunc(entered, func(name string, _ record.Value) bool {
-		return !isCustomField(record.Definition{Name: name}) || isFilled(old, name)
+		return !isCustomField(record.Definition{Name: name}) || IsFilled(old, name)
 	})
 	return kind, entered
 }
 
-// LacksApproval reports whether a request awaits an approval, or cannot start without one that somebody has to give.
-func (d Approvals) LacksApproval(state *record.State) bool {
-	machine, hasWorkflow := d.rules.Workflow(state.Kind)
-	if !hasWorkflow || !d.hasApprovals(state) || machine.IsPastApproval(state.Text(trait.FieldStatus)) {
-		return false
+// ConvertedStatusDrafts returns the edits that give a converted ticket the equivalent of its former status. It returns none if that
+// takes an approval or further values, so that the ticket starts at the beginning of its new workflow.
+func ConvertedStatusDrafts(d *Desk, actor Actor, former, converted *record.State) []record.Draft {
+	status := ConvertedStatus(d, former, converted, former.Text(trait.FieldStatus))
+	if status == "" {
+		return nil
 	}
-	machine = machine.For(func(field string) string { return state.Shown(field).AsText() })
-	isAlwaysAsked := machine.RequiringApproval() == machine && d.approvalPolicy(state) != nil
-	return d.awaitsApproval(state) || !d.needsNoApproval(state) && (isAlwaysAsked || d.isRequired(machine, state))
+	step := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, Value: record.Text(status)}
+	for _, field := range []string{trait.FieldHoldReason, trait.FieldHeldUntil} {
+		if value := former.Shown(field); len(value) > 0 {
+			step.With = append(step.With, record.Pair{Field: field, Value: value})
+		}
+	}
+	drafts, refusal := d.EditDrafts(actor, Intent{Record: converted.ID, Mutations: []record.Mutation{step}})
+	if refusal != nil {
+		return nil
+	}
+	return drafts
+}
+
+// ConvertedStatus returns the status to which a ticket moves after its conversion, or "" if it stays in the initial one.
+func ConvertedStatus(d *Desk, former, converted *record.State, formerStatus string) string {
+	from, hadWorkflow := d.WorkflowOf(former)
+	to, hasWorkflow := d.WorkflowOf(converted)
+	if !hadWorkflow || !hasWorkflow {
+		return ""
+	}
+	status, exists := to.Equivalent(from, formerStatus)
+	if !exists || status == to.Initial() || to.ShortestPath(to.Initial(), status, nil) == nil {
+		return ""
+	}
+	return status
 }

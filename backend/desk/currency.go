@@ -11,26 +11,13 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// StoreRouter returns what every draft passes on its way into the store, whoever wrote it: a record's first amount gets the base
-// currency that its author sees, and then Restrictions.Route applies. A draft for a site that this device does not sync is refused.
-func StoreRouter(d *Desk) func([]record.Draft) ([]record.Draft, []int, error) {
-	restrictions := d.Restrictions()
-	return func(drafts []record.Draft) ([]record.Draft, []int, error) {
-		if err := checkSitesAreSynced(d, drafts); err != nil {
-			return nil, nil, err
-		}
-		if currencies := d.Rulebook().Currencies; !currencies.IsImplied(currencies.Base) {
-			drafts = slices.Clone(drafts)
-			if err := denominate(d, drafts, currencies.Base); err != nil {
-				return nil, nil, err
-			}
-		}
-		return restrictions.Route(drafts)
+// Denominated returns the drafts, or a copy in which those that give a record its first amount without a currency name the base currency.
+func (d *Desk) Denominated(drafts []record.Draft) ([]record.Draft, error) {
+	currency := d.Rulebook().Currencies.Base
+	if d.Rulebook().Currencies.IsImplied(currency) {
+		return drafts, nil
 	}
-}
-
-// denominate adds a currency to the drafts that give a record its first amount without naming one.
-func denominate(d *Desk, drafts []record.Draft, currency string) error {
+	drafts = slices.Clone(drafts)
 	records, created, named := d.Records(), map[record.ID]*record.State{}, map[record.ID]bool{}
 	for i := range drafts {
 		draft := &drafts[i]
@@ -67,7 +54,7 @@ func denominate(d *Desk, drafts []record.Draft, currency string) error {
 			}
 		}
 	}
-	return records.Err()
+	return drafts, records.Err()
 }
 
 // CurrencyOfCopy returns the value of record.FieldCurrency for a record that takes over the amounts of another. It may be nil.

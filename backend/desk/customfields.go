@@ -24,13 +24,13 @@ func isCustomField(field record.Definition) bool {
 func (d *Desk) customFieldsDue(state *record.State, to string) (due []record.Definition) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.WorkflowOf(state)
-	if !known || !hasWorkflow || !d.RulesOf(state.Kind).IsTicket || wasImported(state) {
+	if !known || !hasWorkflow || !d.RulesOf(state.Kind).IsTicket || WasImported(state) {
 		return nil
 	}
 	isFinished := func(status string) bool {
 		return machine.Phase(status) == workflow.Resolved || machine.Phase(status) == workflow.Closed
 	}
-	if isFinished(state.Shown(trait.FieldStatus).AsText()) || !isFinished(to) || to == "cancelled" || isCancellation(machine, to) ||
+	if isFinished(state.Shown(trait.FieldStatus).AsText()) || !isFinished(to) || to == "cancelled" || IsCancellation(machine, to) ||
 		slices.Contains(machine.Required("", to), trait.FieldRejectReason) {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (d *Desk) addCustomFields(state *record.State, step *OfferedTransition) {
 	for range due { // a condition may name a field that is defined later
 		for _, field := range due {
 			switch {
-			case isAsked(field.Name) || isFilled(state, field.Name):
+			case isAsked(field.Name) || IsFilled(state, field.Name):
 			case field.Shown(state.Shown):
 				step.Required = append(step.Required, field)
 			case slices.ContainsFunc(field.ShownWhen, func(c record.Condition) bool { return isAsked(c.Field) }):
@@ -67,7 +67,7 @@ func (d *Desk) addCustomFields(state *record.State, step *OfferedTransition) {
 func (d *Desk) checkCustomFields(state *record.State, author record.ID, action string, mutations []record.Mutation) error {
 	machine, hasWorkflow := d.WorkflowOf(state)
 	settles := slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpSettle })
-	if !hasWorkflow || author == (record.ID{}) || action == ActionUndo || action == "settle" || settles || !d.clientActedAt.IsZero() {
+	if !hasWorkflow || author == (record.ID{}) || action == ActionUndo || action == "settle" || settles || d.IsClientAction() {
 		return nil
 	}
 	written := ValuesSetBy(mutations)[state.ID]
@@ -93,7 +93,7 @@ func (d *Desk) checkCustomFields(state *record.State, author record.ID, action s
 // MissingCustomFields returns a record's required custom fields that are visible and empty.
 func MissingCustomFields(kind *record.Kind, state *record.State) (missing []record.Definition) {
 	for _, field := range kind.Fields {
-		if isCustomField(field) && field.Required && field.Shown(state.Shown) && !isFilled(state, field.Name) {
+		if isCustomField(field) && field.Required && field.Shown(state.Shown) && !IsFilled(state, field.Name) {
 			missing = append(missing, field)
 		}
 	}
@@ -103,7 +103,7 @@ func MissingCustomFields(kind *record.Kind, state *record.State) (missing []reco
 // missingWhenClosed names the missing custom fields that were already required when a record was closed, which an offline author may not
 // have known. A field that became required later says nothing about finished work.
 func (d *Desk) missingWhenClosed(kind *record.Kind, state *record.State) (names []string) {
-	status, then := workflowField(kind), d.Rulebook()
+	status, then := WorkflowField(kind), d.Rulebook()
 	if !slices.Contains(d.RulesOf(kind.Name).StaysIncompleteIn, state.Text(status)) {
 		return nil
 	}

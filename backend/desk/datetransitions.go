@@ -72,7 +72,7 @@ func (d *Desk) transitionDate(state *record.State, step workflow.Transition) tim
 
 // isDateTransitionObsolete reports whether the date transition that e proposes is no longer due, because it was taken or its date was
 // changed. It checks at the edit's time or, if that is earlier, at received, when the leader received the edit.
-func (d *Decider) isDateTransitionObsolete(state *record.State, e *record.Edit, received clock.Stamp) bool {
-	pending, due, _ := d.desk.dateTransitionEdit(state, min(e.Time, received).Time())
+func (d *Desk) isDateTransitionObsolete(state *record.State, e *record.Edit, received clock.Stamp) bool {
+	pending, due, _ := d.dateTransitionEdit(state, min(e.Time, received).Time())
 	return !due || !pending.Mutations[0].Value.Equal(e.Mutations[0].Value)
 }

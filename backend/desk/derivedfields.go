@@ -43,25 +43,25 @@ func valuesAfterEdit(state *record.State, mutations []record.Mutation) func(fiel
 
 // deriveFields returns the leader's corrections and derived fields for a record after an edit. edited holds the values that the edit
 // sets.
-func (d *Decider) deriveFields(r record.Reader, state *record.State, edited map[string]record.Value) []record.Mutation {
+func (d *Desk) deriveFields(r record.Reader, state *record.State, edited map[string]record.Value) []record.Mutation {
 	var derived []record.Mutation
 	var with []record.Pair
 	if before, err := r.Committed(state.ID); err == nil && before != nil {
-		derived = d.desk.corrections(r, before, edited, false)
+		derived = d.corrections(r, before, edited, false)
 	}
 	for _, m := range derived {
 		with = append(with, record.Pair{Field: m.Field, Value: m.Value})
 	}
-	return append(derived, d.desk.derivedMutations(r, state, ValuesAfter(state, with))...)
+	return append(derived, d.derivedMutations(r, state, ValuesAfter(state, with))...)
 }
 
 // withoutRestored drops the derived mutations of the fields that an administrator's import restores in a new record, with their authors.
 // The site, the records and the configuration that they were computed from may not be here yet.
-func (d *Decider) withoutRestored(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
+func (d *Desk) withoutRestored(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
 	if len(derived) == 0 || e.Action != ActionImport || !e.Creates(state.ID) {
 		return derived
 	}
-	if roles, err := RolesOf(r, e.Author); err != nil || !d.desk.includesAdministrator(roles) {
+	if roles, err := RolesOf(r, e.Author); err != nil || !d.includesAdministrator(roles) {
 		return derived
 	}
 	return slices.DeleteFunc(derived, func(computed record.Mutation) bool {

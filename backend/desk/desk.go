@@ -101,9 +101,6 @@ type Config struct {
 	// IsSystemDevice reports whether a device may make system edits although it is enrolled as a desktop. That is true of the one that
 	// recovered the cluster. It may be nil.
 	IsSystemDevice func(record.DeviceID) bool
-	// VerifyAdmission judges the provisional certificate (DER) of a device that joined without a node, by the committed records in r at
-	// now. genuine is false for any other bytes; an error means that records could not be read. If it is nil, no certificate is genuine.
-	VerifyAdmission func(r record.Reader, certificate []byte, now time.Time) (a OfflineAdmission, genuine bool, err error)
 	// Backlinks returns the records that hold a link to a record. It may be nil.
 	Backlinks func(record.ID) []record.ID
 	// Having returns the records of a kind that have, in each field named, one of the given keys. It may be nil.
@@ -149,7 +146,6 @@ type Desk struct {
 	hooks            hooks
 	log              *slog.Logger
 	isSystemDevice   func(record.DeviceID) bool
-	verifyAdmission  func(r record.Reader, certificate []byte, now time.Time) (OfflineAdmission, bool, error)
 	backlinks        func(record.ID) []record.ID
 	having           func(kind string, wanted map[string][]string) []record.ID
 	names            NameHistory
@@ -158,8 +154,7 @@ type Desk struct {
 	isLeaderless     func() bool
 	features         func() feature.Gate
 	spaces           Spaces
-	sites            syncedSites
-	dependants       *dependants
+	sites            func() []string
 	mayHold          func(record.Space) bool
 	envelopes        Envelopes
 	raftGeneration   uint64
@@ -172,7 +167,7 @@ type Desk struct {
 
 }
 
-// New returns a desk. It fails if a module's workflow is invalid.
+// New returns a desk with only the given modules. A program needs those of package parts too. It fails if a module's workflow is invalid.
 func New(c Config) (*Desk, error) {
 	if c.IsSystemDevice == nil {
 		c.IsSystemDevice = func(record.DeviceID) bool { return false }
@@ -205,18 +200,18 @@ func New(c Config) (*Desk, error) {
 	if c.Tables == nil {
 		c.Tables = func() *query.Tables { return nil }
 	}
-	modules := append([]Module{BuiltIn(), defaultRestrictionModule(), successionModule(), duplicatesModule()}, c.Modules...)
+	modules := append([]Module{BuiltIn(), successionModule()}, c.Modules...)
 	machines, err := machinesOf(modules)
 	if err != nil {
 		return nil, err
 	}
 	d := &Desk{
 		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, defaultWorkflows: machines, hooks: hooksOf(modules),
-		log: c.Log, verifyAdmission: c.VerifyAdmission, extended: &atomic.Pointer[extendedKinds]{}, creating: &recordLocks{},
+		log: c.Log, extended: &atomic.Pointer[extendedKinds]{}, creating: &recordLocks{},
 		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative,
 		history: c.History, tables: c.Tables, now: c.Now, isLeaderless: c.IsLeaderless, features: c.Features,
 		spaces: c.Spaces, mayHold: c.MayHold, envelopes: c.Envelopes, raftGeneration: c.Generation, numberGaps: c.NumberGaps,
-		sites: c.Sites, retiredNames: &sync.Map{}, dependants: &dependants{},
+		sites: c.Sites, retiredNames: &sync.Map{},
 	}
 	if d.names == nil {
 		d.names = currentNames{d}
@@ -237,6 +232,33 @@ func (d *Desk) IsTentative(id record.ID, edit record.EditID) bool {
 
 // IsLeaderless reports whether this device has no working leader.
 func (d *Desk) IsLeaderless() bool { return d.isLeaderless() }
+
+// TentativeEdits returns the edits of a record that are not decided yet, oldest first.
+func (d *Desk) TentativeEdits(id record.ID) []*record.Edit { return d.tentative(id) }
+
+// IsClientAction reports whether the desk saves the action of a client, which may not have seen what this device shows.
+func (d *Desk) IsClientAction() bool { return !d.clientActedAt.IsZero() }
+
+// IsSystemDevice reports whether a device may make system edits although it is enrolled as a desktop.
+func (d *Desk) IsSystemDevice(id record.DeviceID) bool { return d.isSystemDevice(id) }
+
+// Log returns the program's log.
+func (d *Desk) Log() *slog.Logger { return d.log }
+
+// Spaces returns the copies of records in all spaces, and the log of their edits. It may be nil.
+func (d *Desk) Spaces() Spaces { return d.spaces }
+
+// MayHold reports whether this device may store a restricted space.
+func (d *Desk) MayHold(space record.Space) bool { return d.mayHold(space) }
+
+// Envelopes returns what seals the edits for spaces that this device may not hold.
+func (d *Desk) Envelopes() Envelopes { return d.envelopes }
+
+// Generation returns that of the cluster's latest recovery, or 0.
+func (d *Desk) Generation() uint64 { return d.raftGeneration }
+
+// NumberGaps implements record.NumberGapSource.
+func (d *Desk) NumberGaps() []record.NumberGap { return d.numberGaps() }
 
 // Features returns the gate that says which features all sync nodes support.
 func (d *Desk) Features() feature.Gate { return d.features() }
@@ -259,13 +281,18 @@ func (d *Desk) Having(kind string, wanted map[string][]string) []record.ID {
 	return d.having(kind, wanted)
 }
 
-// History returns the edits of a record, field by field. It reports false if no history is kept or it cannot be read.
+// History is ReadHistory for a caller that can do without it. It reports false if no history is kept or it cannot be read.
 func (d *Desk) History(id record.ID) ([]record.Change, bool) {
+	rows, err := d.ReadHistory(id)
+	return rows, err == nil && d.history != nil
+}
+
+// ReadHistory returns the edits of a record, field by field, or none if no history is kept.
+func (d *Desk) ReadHistory(id record.ID) ([]record.Change, error) {
 	if d.history == nil {
-		return nil, false
+		return nil, nil
 	}
-	rows, err := d.history(context.Background(), id)
-	return rows, err == nil
+	return d.history(context.Background(), id)
 }
 
 // Kinds returns the kinds of records, with the custom fields of the configuration in force. The result is cached for each rulebook.
@@ -349,7 +376,10 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
-	drafts := []record.Draft{d.Approvals().withSubmission(draft, id)}
+	for _, complete := range d.hooks.creation {
+		draft = complete(d, draft, id)
+	}
+	drafts := []record.Draft{draft}
 	if c.StartsWorkOn != nil {
 		start, err := d.startDraft(c.StartsWorkOn, c.StartsWorkOn, actor.Person, false)
 		if err != nil {
@@ -410,7 +440,7 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 		return nil, err
 	}
 	if state.IsPlaceholder() {
-		return nil, errRestricted(op)
+		return nil, ErrRestricted(op)
 	}
 	if intent.Mutations, err = d.PrepareMutations(state, actor.Person, intent.Action, intent.Mutations); err != nil {
 		return nil, err
@@ -427,14 +457,14 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	}
 	drafts, err := withCascade(d, actor, state, draft)
 	if err == nil && intent.AssignsOnStart {
-		drafts = d.withClaimOnStart(state, drafts, actor.Person)
+		drafts = d.WithClaimOnStart(state, drafts, actor.Person)
 	}
 	if err != nil || !intent.StartsWork {
 		return drafts, err
 	}
 	started, err := d.WithStartOfWork(state, drafts)
 	if len(started) > len(drafts) && intent.AssignsOnStart && !rulesOutClaim(state, &draft) {
-		started = slices.Concat(drafts, d.withClaimOnStart(state, started[len(drafts):], actor.Person))
+		started = slices.Concat(drafts, d.WithClaimOnStart(state, started[len(drafts):], actor.Person))
 	}
 	return started, err
 }
@@ -490,29 +520,17 @@ func (d *Desk) PrepareMutations(
 		}
 	}
 	for i := range mutations {
-		noteShownEdit(d, state, &mutations[i])
-		noteShownCopy(state, &mutations[i])
-		if d.clientActedAt.IsZero() || len(mutations[i].Seen) == 0 { // a phone has not seen an archiving that only its node knows
-			state.FillSeen(&mutations[i])
-		}
-		bindToRestatement(d, author, &mutations[i])
-		bindReplyToDecision(d, author, &mutations[i])
-		noteShownValue(d, state, &mutations[i])
-		noteSeenForMerge(d, state, &mutations[i])
-		if err := d.Approvals().bindToSubjectVersion(state, &mutations[i]); err != nil {
+		if err := d.bindToSubjectVersion(state, &mutations[i]); err != nil {
 			return nil, err
 		}
-		noteShownTexts(state, &mutations[i])
-		noteShownAmounts(d, state, &mutations[i])
-		noteSeenErasures(d, &mutations[i])
-		noteSeenReplies(d, state, author, &mutations[i])
-		noteSeenEntries(state, author, &mutations[i])
 	}
-	noteReversals(d, state, mutations)
+	for _, note := range d.hooks.seen {
+		note(d, state, author, mutations)
+	}
 	if err := d.validator().checkMutations(state, mutations); err != nil {
 		return nil, err
 	}
-	mutations, err := d.Restrictions().withDefaultRestriction(state, mutations)
+	mutations, err := d.withDefaultRestriction(state, mutations)
 	if err != nil {
 		return nil, err
 	}
@@ -564,3 +582,6 @@ func (d *Desk) Find(op string, id record.ID) (*record.State, error) {
 	}
 	return state, nil
 }
+
+// HasNumberGaps reports whether a recovery makes the sequences skip numbers.
+func (d *Desk) HasNumberGaps() bool { return len(d.numberGaps()) > 0 }

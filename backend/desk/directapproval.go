@@ -6,6 +6,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
 )
 
 // DirectApproval is an approval that a ticket still needs although it has no configured approvers, as for a request without a form.
@@ -18,11 +19,11 @@ type DirectApproval struct {
 }
 
 // DirectApprovalOf returns the direct approval that a ticket awaits, or that is the only way forward from its initial status, or else nil.
-func (d Approvals) DirectApprovalOf(state *record.State) *DirectApproval {
-	machine, hasWorkflow := d.rules.WorkflowOf(state)
-	kind, known := d.rules.Kinds().Kind(state.Kind)
-	if !hasWorkflow || !known || !kind.Has(trait.HasApprovals) || state.Archived || d.approvalPolicy(state) != nil ||
-		d.lifecycle.IsWorkedOnElsewhere(d.records.Views(), state) {
+func (d *Desk) DirectApprovalOf(state *record.State) *DirectApproval {
+	machine, hasWorkflow := d.WorkflowOf(state)
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !hasWorkflow || !known || !kind.Has(trait.HasApprovals) || state.Archived || d.ApprovalPolicy(state) != nil ||
+		d.IsWorkedOnElsewhere(d.Views(), state) {
 		return nil
 	}
 	var direct DirectApproval
@@ -39,9 +40,9 @@ func (d Approvals) DirectApprovalOf(state *record.State) *DirectApproval {
 }
 
 // DirectApprovers returns the active people who have one of the roles of an approving transition.
-func (d Approvals) DirectApprovers(approve workflow.Transition) (people []record.ID) {
+func (d *Desk) DirectApprovers(approve workflow.Transition) (people []record.ID) {
 	for _, role := range approve.Roles {
-		for _, person := range d.peopleWithRole(d.records.Views(), role) {
+		for _, person := range d.PeopleWithRole(d.Views(), role) {
 			if !slices.Contains(people, person) {
 				people = append(people, person)
 			}
@@ -60,4 +61,11 @@ func requiredApprovalAfter(machine *workflow.Machine, status string) (request, a
 		}
 	}
 	return request, approve
+}
+
+// IsUnasked reports whether a record awaits approval although no approvers are configured for it, as for a request without a form. Nobody
+// is notified then, and anybody whose role allows the transition decides.
+func (d *Desk) IsUnasked(state *record.State) bool {
+	return !state.Archived && d.AwaitsApproval(state) && approval.CurrentRound(state) == nil && d.ApprovalPolicy(state) == nil &&
+		!d.IsWorkedOnElsewhere(d.Views(), state)
 }

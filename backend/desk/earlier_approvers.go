@@ -13,18 +13,18 @@ import (
 // withEarlierApprovers adds to a policy the groups of a record's earlier rounds that no edit may drop. A group stays if it has rejected,
 // if the form was replaced or has lost it, or if the record's own classification, such as a type or risk, selected it. Only a smaller
 // order or price ends the need for a group, and peers give way to whoever a higher risk asks.
-func (d Approvals) withEarlierApprovers(state *record.State, policy *approval.Policy) *approval.Policy {
+func (d *Desk) withEarlierApprovers(state *record.State, policy *approval.Policy) *approval.Policy {
 	if earlier := approval.EarlierGroups(state); len(earlier) > 0 {
 		_, hasForm := state.Fields[trait.FieldForm]
 		isFormReplaced := hasForm && state.Origin(trait.FieldForm).Edit != state.Created.Edit
-		configured, submission := d.rules.Rulebook().Approvals[state.Kind], d.FormOf(state)
+		configured, submission := d.Rulebook().Approvals[state.Kind], d.FormOf(state)
 		if submission != nil {
 			configured = submission.Approvers("") // A description that does not match the answers gets every group.
 		}
 		rules := slices.Concat(policy.Rules(), configured.Rules())
 		for _, group := range earlier {
 			rule, isConfigured := ruleOf(group.Group, rules)
-			stays := len(group.Rejecters) > 0 || wasRejected(state) || isFormReplaced
+			stays := len(group.Rejecters) > 0 || WasRejected(state) || isFormReplaced
 			switch {
 			case !isConfigured && (stays || submission != nil):
 				policy = d.keepSeats(state, policy, group.Group)
@@ -33,14 +33,14 @@ func (d Approvals) withEarlierApprovers(state *record.State, policy *approval.Po
 			}
 		}
 	}
-	if policy != nil && len(policy.Groups) == 0 && wasRejected(state) {
+	if policy != nil && len(policy.Groups) == 0 && WasRejected(state) {
 		return policy.With(approval.AgentsGroup)
 	}
 	return policy
 }
 
-// wasRejected reports whether a record has ever had a reason for its rejection. Resubmitting only empties that field.
-func wasRejected(state *record.State) bool {
+// WasRejected reports whether a record has ever had a reason for its rejection. Resubmitting only empties that field.
+func WasRejected(state *record.State) bool {
 	_, hadReason := state.Fields[trait.FieldRejectReason]
 	return hadReason
 }
@@ -57,7 +57,7 @@ func ruleOf(group approval.Group, rules []approval.GroupRule) (found approval.Gr
 }
 
 // keepRule keeps a group, and those who rejected in it even if another service, team or requester has put other people in their place.
-func (d Approvals) keepRule(
+func (d *Desk) keepRule(
 	state *record.State, policy *approval.Policy, rule approval.GroupRule, rejecters []record.ID,
 ) *approval.Policy {
 	if policy = policy.Keeping(rule); len(rejecters) == 0 || !rule.DependsOnRecord() {
@@ -78,7 +78,7 @@ func (d Approvals) keepRule(
 }
 
 // keepSeats keeps the people of a round's group, unless the policy needs as many approvals from them anyway.
-func (d Approvals) keepSeats(state *record.State, policy *approval.Policy, group approval.Group) *approval.Policy {
+func (d *Desk) keepSeats(state *record.State, policy *approval.Policy, group approval.Group) *approval.Policy {
 	for _, rule := range policy.Rules() {
 		members := d.votersOf(state, &rule)
 		if !rule.Advisory && len(members) > 0 && rule.Quorum.Needed(len(members)) >= group.Quorum.Needed(len(group.Seats)) &&
@@ -90,7 +90,7 @@ func (d Approvals) keepSeats(state *record.State, policy *approval.Policy, group
 }
 
 // votersOf returns the active members of a group who may vote on a record.
-func (d Approvals) votersOf(state *record.State, rule *approval.GroupRule) []record.ID {
-	round := approval.Round{Requester: cmp.Or(d.requesterOf(state), state.Created.Author), Filer: state.Created.Author}
-	return WithoutInactive(d.store, round.EligibleApprovers(d.resolveApprovers(d.store, state, rule)))
+func (d *Desk) votersOf(state *record.State, rule *approval.GroupRule) []record.ID {
+	round := approval.Round{Requester: cmp.Or(d.RequesterOf(state), state.Created.Author), Filer: state.Created.Author}
+	return WithoutInactive(d.store, round.EligibleApprovers(d.ResolveApprovers(d.store, state, rule)))
 }

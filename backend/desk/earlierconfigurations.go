@@ -75,7 +75,7 @@ func (d *Desk) workflowOfClient(state *record.State, m *record.Mutation) (machin
 		path := machine.ShortestPath(from, to, nil)
 		return machine.Phase(to) == workflow.Resolved && len(path) > 0 && !slices.ContainsFunc(path, lacksFields)
 	}
-	if d.clientActedAt.IsZero() || !offers(d) && !heldEarlier(d, offers) {
+	if !d.IsClientAction() || !offers(d) && !heldEarlier(d, offers) {
 		return nil
 	}
 	return machine
@@ -84,15 +84,15 @@ func (d *Desk) workflowOfClient(state *record.State, m *record.Mutation) (machin
 // outlastsRemoval reports whether a transition that the workflow no longer has still applies: its last version needed no role, its target
 // exists, and it avoids no approval that the way to that target needs now.
 func (d *Desk) outlastsRemoval(state *record.State, from, to string) (wasFree bool) {
-	now := d.statusRules(state)
+	now := d.StatusRules(state)
 	anyStep := func(string, string) bool { return true }
-	freeStep := func(from, to string) bool { return !now.machine.IsDecision(from, to) }
+	freeStep := func(from, to string) bool { return !now.Machine.IsDecision(from, to) }
 	start := from
-	if !now.leadsTo(from, to, anyStep) {
-		start = now.machine.Initial()
+	if !now.LeadsTo(from, to, anyStep) {
+		start = now.Machine.Initial()
 	}
-	needsApproval := now.leadsTo(start, to, anyStep) && !now.leadsTo(start, to, freeStep)
-	if needsApproval || !slices.ContainsFunc(now.machine.States(), func(s workflow.State) bool { return s.Key == to }) {
+	needsApproval := now.LeadsTo(start, to, anyStep) && !now.LeadsTo(start, to, freeStep)
+	if needsApproval || !slices.ContainsFunc(now.Machine.States(), func(s workflow.State) bool { return s.Key == to }) {
 		return false
 	}
 	heldEarlier(d, func(earlier *Desk) bool {
@@ -105,8 +105,8 @@ func (d *Desk) outlastsRemoval(state *record.State, from, to string) (wasFree bo
 }
 
 // earlierSubmission reads a request's answers by the version of its form that gave its description. It returns nil if there is none.
-func (d Approvals) earlierSubmission(state *record.State, current *form.Form, answers map[string]string) *form.Submission {
-	versions := d.rules.Rulebook().Earlier
+func (d *Desk) earlierSubmission(state *record.State, current *form.Form, answers map[string]string) *form.Submission {
+	versions := d.Rulebook().Earlier
 	if versions == nil {
 		return nil
 	}
@@ -122,8 +122,8 @@ func (d Approvals) earlierSubmission(state *record.State, current *form.Form, an
 }
 
 // OpenQuestions returns the labels of the questions to which an unfinished request has no valid answer, because its form has changed.
-func (d Approvals) OpenQuestions(state *record.State) (labels []string) {
-	if submission := d.FormOf(state); submission != nil && d.rules.IsActive(state) {
+func (d *Desk) OpenQuestions(state *record.State) (labels []string) {
+	if submission := d.FormOf(state); submission != nil && d.IsActive(state) {
 		for _, question := range submission.Open {
 			labels = append(labels, question.Label)
 		}
@@ -164,21 +164,21 @@ func RemovedFieldsOf(d *Desk, kind *record.Kind, state *record.State) (removed [
 func (d *Desk) IncompleteFields(state *record.State) (names []string) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	machine, hasWorkflow := d.Workflow(state.Kind)
-	if !known || !hasWorkflow || state.Archived || wasImported(state) {
+	if !known || !hasWorkflow || state.Archived || WasImported(state) {
 		return nil
 	}
 	if !d.IsActive(state) && d.PhaseOf(state) != string(workflow.Resolved) {
 		return d.missingWhenClosed(kind, state)
 	}
 	var required []string
-	if status := workflowField(kind); state.Origin(status).Author != (record.ID{}) { // the system need not fill what a status requires
+	if status := WorkflowField(kind); state.Origin(status).Author != (record.ID{}) { // the system need not fill what a status requires
 		required = machine.Required("", state.Text(status))
 	}
 	for _, field := range kind.Fields {
 		isRequired := field.Required && field.Shown(state.Shown) || slices.Contains(required, field.Name)
 		value := record.Pair{Field: field.Name, Value: state.Shown(field.Name)}
 		isRemoved := d.validator().validateChoice(kind, nil, value) != nil && d.IsActive(state) // finished work keeps what it says
-		if !field.Hidden && (isRequired && !isFilled(state, field.Name) || isRemoved) {
+		if !field.Hidden && (isRequired && !IsFilled(state, field.Name) || isRemoved) {
 			names = append(names, field.Name)
 		}
 	}

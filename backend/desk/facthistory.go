@@ -18,7 +18,7 @@ func addHistoryToFact(c *FactContext, kind *record.Kind, phase string, f *metric
 	if !hasWorkflow {
 		return nil
 	}
-	state, status := c.State, workflowField(kind)
+	state, status := c.State, WorkflowField(kind)
 	wasSetLater := func(field string) bool {
 		origin := state.Origin(field)
 		return origin != record.Origin{} && (origin.Edit != state.Created.Edit || origin.On > state.Created.On)

@@ -79,7 +79,7 @@ func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, 
 func (r *FactReader) withFormerHistory(formers []*record.State, own func() ([]record.Change, error)) func() ([]record.Change, error) {
 	return func() (all []record.Change, _ error) {
 		for _, former := range formers {
-			rows, err := r.desk.appliedHistory(former.ID)
+			rows, err := r.desk.AppliedHistory(former.ID)
 			if err != nil {
 				return nil, err
 			}

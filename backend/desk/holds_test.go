@@ -40,7 +40,7 @@ func TestAHoldExpiresAutomatically(t *testing.T) {
 		}
 		h.Expect(record.Applied, "")
 	}
-	expectNoEffect(h, id, "in_progress")
+	h.ExpectNoEffect(id, "in_progress")
 	state := h.States[id]
 	if status, until := state.Shown("status").AsText(),
 		state.Shown("held_until"); status != "in_progress" || len(until) > 0 || len(state.Shown("hold_reason")) > 0 {

@@ -24,6 +24,8 @@ type hooks struct {
 	jobs        []Job
 	actions     map[string]SystemAction
 	facts       map[string]func(*FactContext, *metrics.Fact) error
+	seen        []func(*Desk, *record.State, record.ID, []record.Mutation)
+	creation    []func(*Desk, record.Draft, record.ID) record.Draft
 	redundancy  []func(*Desk, record.Reader, *record.Edit) (bool, error)
 	external    []func(*record.State) bool
 	activity    []func(*record.State) clock.Stamp
@@ -78,6 +80,12 @@ func (h *hooks) add(m *Module) {
 	}
 	if m.Gateway != nil {
 		h.gateway = m.Gateway
+	}
+	if m.NoteSeen != nil {
+		h.seen = append(h.seen, m.NoteSeen)
+	}
+	if m.CompleteCreation != nil {
+		h.creation = append(h.creation, m.CompleteCreation)
 	}
 	if m.IsRedundant != nil {
 		h.redundancy = append(h.redundancy, m.IsRedundant)
@@ -146,12 +154,18 @@ func (h *hooks) lastActivity(state *record.State) (last clock.Stamp) {
 	return last
 }
 
-// isRedundant reports whether any module finds that an edit asks for something that has been achieved otherwise.
-func (d *Decider) isRedundant(r record.Reader, e *record.Edit) (bool, error) {
-	for _, check := range d.desk.hooks.redundancy {
-		if redundant, err := check(d.desk, r, e); redundant || err != nil {
+// IsRedundant reports whether any module finds that an edit asks for something that has been achieved otherwise.
+func (d *Desk) IsRedundant(r record.Reader, e *record.Edit) (bool, error) {
+	for _, check := range d.hooks.redundancy {
+		if redundant, err := check(d, r, e); redundant || err != nil {
 			return redundant, err
 		}
 	}
 	return false, nil
 }
+
+// FieldRules returns the fields that the modules treat specially. The result must not be modified.
+func (d *Desk) FieldRules() *FieldRules { return &d.hooks.fields }
+
+// Gateway returns what the area that signs people in at a node knows of credentials, or nil.
+func (d *Desk) Gateway() *GatewayAccess { return d.hooks.gateway }

@@ -9,40 +9,6 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// timedDecider is a Decider that knows when the leader received the edit.
-type timedDecider struct {
-	*Decider
-	at clock.Stamp
-}
-
-// Consequences adds the AfterEdit effects to Decider.Consequences. For an import it also catches up with the time that has passed: it
-// records SLA breaches and closes tickets that were resolved long ago. An import may bring thousands, and none should need an edit of
-// its own for that.
-func (d timedDecider) Consequences(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
-	effect := EffectContext{Reader: r, Edit: e, Received: d.at, Touched: touched}
-	derived := d.desk.applyEffects(AfterEdit, effect, d.Decider.Consequences(r, e, touched))
-	if e.Action != ActionImport {
-		return derived
-	}
-	if d.desk.isMigration(r, e) {
-		derived = append(derived, d.reapproveImported(r, e, touched)...)
-	}
-	now := min(e.Time, d.at)
-	for i := range e.Mutations {
-		state := touched[e.Mutations[i].Record]
-		if e.Mutations[i].Op != record.OpCreate || state == nil {
-			continue
-		}
-		if d.desk.PhaseOf(state) == string(workflow.Open) {
-			effect.State = state
-			derived = d.desk.applyEffects(AfterImport, effect, derived)
-			continue
-		}
-		derived = append(derived, d.desk.closeImported(state, now)...)
-	}
-	return derived
-}
-
 // closeImported returns the mutations that close an imported ticket whose automatic closing is overdue, backdated to its own closing
 // time or else to when it was due, or nil.
 func (d *Desk) closeImported(state *record.State, now clock.Stamp) []record.Mutation {
@@ -72,4 +38,23 @@ func phaseEntry(state *record.State, phase workflow.Phase, at clock.Stamp) recor
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldPhases, Item: uuid.NewSHA1(state.ID, []byte(phase)), On: at,
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(string(phase))}),
 	}
+}
+
+// catchUpImport adds to derived what the time that has passed means for the records that an import creates: it records SLA breaches and
+// closes tickets that were resolved long ago. An import may bring thousands, and none should need an edit of its own for that.
+func (d *Desk) catchUpImport(effect EffectContext, derived []record.Mutation) []record.Mutation {
+	e := effect.Edit
+	for i := range e.Mutations {
+		state := effect.Touched[e.Mutations[i].Record]
+		if e.Mutations[i].Op != record.OpCreate || state == nil {
+			continue
+		}
+		if d.PhaseOf(state) == string(workflow.Open) {
+			effect.State = state
+			derived = d.applyEffects(AfterImport, effect, derived)
+			continue
+		}
+		derived = append(derived, d.closeImported(state, min(e.Time, effect.Received))...)
+	}
+	return derived
 }

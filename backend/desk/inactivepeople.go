@@ -11,27 +11,32 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
+// WithoutInactive removes inactive and archived people from ids, in place.
+func WithoutInactive(r record.Reader, ids []record.ID) []record.ID {
+	return slices.DeleteFunc(ids, func(id record.ID) bool { return IsInactive(r, id) })
+}
+
 // PersonInactive is the code of an edit whose author is inactive or archived.
 const PersonInactive fault.Code = "person_inactive"
 
 // LastAdministrator is the code of an edit that would leave the organisation without an active administrator.
 const LastAdministrator fault.Code = "last_administrator"
 
-// isInactive reports whether a person is known and is inactive or archived. An unknown person's record may still be on its way.
-func isInactive(r record.Reader, id record.ID) bool {
+// IsInactive reports whether a person is known and is inactive or archived. An unknown person's record may still be on its way.
+func IsInactive(r record.Reader, id record.ID) bool {
 	person, err := r.Committed(id)
 	return err == nil && person != nil && person.Kind == identity.Person && !identity.IsActive(person)
 }
 
 // IsInactive reports whether a person is inactive or archived, as far as this device knows.
-func (d *Desk) IsInactive(person record.ID) bool { return isInactive(d.Views(), person) }
+func (d *Desk) IsInactive(person record.ID) bool { return IsInactive(d.Views(), person) }
 
 // refuseInactiveAuthor refuses every edit of an inactive person, including those that need no role, such as votes.
 func refuseInactiveAuthor(r record.Reader, author record.ID) *record.Reason {
-	if !isInactive(r, author) {
+	if !IsInactive(r, author) {
 		return nil
 	}
-	if _, local := r.(views); local {
+	if ShowsTentative(r) {
 		return record.NewReason(
 			PersonInactive,
 			i18n.T(

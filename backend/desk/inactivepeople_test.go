@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
@@ -42,7 +43,7 @@ func TestAnInactivePersonHasNoRights(t *testing.T) {
 
 	reply.Record = id
 	parked := h.Seal(record.Draft{Space: h.States[id].Space, Author: desktest.Ben, Action: "reply", Mutations: []record.Mutation{reply}})
-	_, err = h.Retry(t.Context(), desktest.Admin, []*record.Edit{parked})
+	_, err = offline.Retry(t.Context(), h.Desk, desktest.Admin, []*record.Edit{parked})
 	desktest.Must(t, err)
 	if replies := h.States[id].Fields["replies"].Items; len(replies) != 1 || replies[0].Author != desktest.Ana {
 		t.Errorf("after the review the replies are %v, want his text in Ana's name", replies)

@@ -30,7 +30,7 @@ func (d *Desk) inactivityEdit(r record.Reader, state *record.State, now time.Tim
 		d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
 	}
-	moment := &automation.Moment{Inactive: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}
+	moment := &automation.Moment{Inactive: true, Value: func(field string) []record.Value { return ValuesIn(state, field) }}
 	lastEdit := lastEditByPerson(state)
 	rules := d.Rulebook().Automation
 	var runs []record.Mutation
@@ -89,7 +89,7 @@ func lastEditByPerson(state *record.State) record.Origin {
 
 // isInactivityEditObsolete reports whether a proposed edit no longer triggers exactly the inactivity rules that are due, for example
 // because they were already triggered or a person has edited the record since. It judges at the edit's time, or at received if earlier.
-func (d *Decider) isInactivityEditObsolete(r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	pending, _ := d.desk.inactivityEdit(r, state, min(e.Time, received).Time())
+func (d *Desk) isInactivityEditObsolete(r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
+	pending, _ := d.inactivityEdit(r, state, min(e.Time, received).Time())
 	return pending == nil || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Item == b.Item })
 }

@@ -104,7 +104,7 @@ func (d validator) creationMutations(kind *record.Kind, c Creation) ([]record.Mu
 			if err := d.checkValue(field, value); err != nil {
 				return nil, err
 			}
-			mutations = append(mutations, initialMutation(field, c.ID, value))
+			mutations = append(mutations, InitialMutation(field, c.ID, value))
 		}
 		for _, element := range c.Elements[field.Name] {
 			if err := d.checkValue(field, element); err != nil {
@@ -126,8 +126,8 @@ func (d validator) creationMutations(kind *record.Kind, c Creation) ([]record.Mu
 	return mutations, nil
 }
 
-// initialMutation returns the mutation that sets a field, with the operation that its merge rule requires.
-func initialMutation(field record.Definition, id record.ID, value record.Value) record.Mutation {
+// InitialMutation returns the mutation that sets a field, with the operation that its merge rule requires.
+func InitialMutation(field record.Definition, id record.ID, value record.Value) record.Mutation {
 	m := record.Mutation{Op: record.OpSet, Record: id, Field: field.Name, Value: value}
 	switch field.Rule {
 	case record.RuleText:

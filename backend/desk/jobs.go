@@ -20,6 +20,8 @@ type Job struct {
 	Propose func(*JobContext) ([]record.Draft, error)
 	// AfterAutomation puts the job's edits behind those of automation rules, which may change what it has to do.
 	AfterAutomation bool
+	// RunsInTransit puts the job first, and also gives it placeholders, internal records and those that are moving between spaces.
+	RunsInTransit bool
 }
 
 // JobContext is the record that a job looks at.
@@ -62,42 +64,64 @@ type ProposalContext struct {
 	Received clock.Stamp
 }
 
-// MayHaveWork reports whether a record may need work by an automation rule or a job, or because of a restriction.
+// MayHaveWork reports whether a record may need work by an automation rule or a job.
 func (d *Desk) MayHaveWork(state *record.State) bool {
-	return d.Restrictions().mayHaveWork(state) || len(automation.PendingRuns(state)) > 0 ||
+	return len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.MayHaveWork(d, state) })
 }
 
-// HasPersistentWork reports whether a record must be queued for the jobs at start-up however long ago it changed, because of its
-// restriction or a pending automation run, or because a job says so.
+// HasPersistentWork reports whether a record must be queued for the jobs at start-up however long ago it changed, because of a
+// pending automation run, or because a job says so.
 func (d *Desk) HasPersistentWork(state *record.State) bool {
-	return d.Restrictions().hasLastingWork(state) || len(automation.PendingRuns(state)) > 0 ||
+	return len(automation.PendingRuns(state)) > 0 ||
 		slices.ContainsFunc(d.hooks.jobs, func(job Job) bool { return job.IsPersistent != nil && job.IsPersistent(state) })
 }
 
-// PendingWork returns the system edits that restrictions, jobs and automation rules call for on a committed record. A placeholder, an
-// internal record or one that is moving between spaces gets only those for restrictions.
+// PendingWork returns the system edits that jobs and automation rules call for on a committed record.
 func (d *Desk) PendingWork(c JobContext) ([]record.Draft, error) {
 	c.Desk = d
-	early, err := d.Restrictions().followUp(&c)
 	// Other work waits until the record is in its space, and the transfer queues it again.
-	if err != nil || c.State.IsPlaceholder() || c.State.IsInTransit() || record.Internal(c.State.Kind) {
-		return early, err
-	}
-	var late []record.Draft
+	isInPlace := !c.State.IsPlaceholder() && !c.State.IsInTransit() && !record.Internal(c.State.Kind)
+	var early, late []record.Draft
 	for _, job := range d.hooks.jobs {
-		drafts, err := job.Propose(&c)
-		if err != nil {
-			return nil, err
+		if !isInPlace && !job.RunsInTransit {
+			continue
 		}
-		if job.AfterAutomation {
+		switch drafts, err := job.Propose(&c); {
+		case err != nil:
+			return nil, err
+		case job.RunsInTransit:
+			early = append(drafts, early...)
+		case job.AfterAutomation:
 			late = append(late, drafts...)
-		} else {
+		default:
 			early = append(early, drafts...)
 		}
+	}
+	if !isInPlace {
+		return early, nil
 	}
 	if draft := d.AutomationEdit(c.Reader, c.State); draft != nil {
 		early = append(early, *draft)
 	}
 	return append(early, late...), nil
+}
+
+// IsProposalSuperseded is SystemAction.IsObsolete for an edit that another one has made unnecessary, or whose values have changed since.
+func IsProposalSuperseded(c *ProposalContext) (bool, error) {
+	return IsSuperseded(c.State, c.Edit), nil
+}
+
+// Round is what the jobs share while the leader works through one batch of queued records. The zero value is ready to use, by one
+// goroutine.
+type Round struct {
+	// Postponed lists the records whose work waits for something that will not queue them again.
+	Postponed []record.ID
+}
+
+// Postpone asks for a record to be looked at again later. It does nothing on a nil Round.
+func (r *Round) Postpone(id record.ID) {
+	if r != nil {
+		r.Postponed = append(r.Postponed, id)
+	}
 }

@@ -26,13 +26,6 @@ func BuiltIn() Module {
 		Guards:  protectedFactGuards(),
 
 		AutomatedWriters: configuredWriters,
-		Actions:          map[string]SystemAction{record.ActionRedact: {IsObsolete: isErasureRepeated}},
-
-		Jobs: []Job{
-			{MayHaveWork: mayHaveLateCopies, Propose: eraseLateCopies}, {MayHaveWork: hasCopyingNotes, Propose: eraseCopyingNotes},
-			{MayHaveWork: mayQuoteErased, Propose: requestErasureReviews},
-			{MayHaveWork: mayShareErased, Propose: repeatErasures}, {MayHaveWork: mayHaveOpenSplit, Propose: reportOpenSplits},
-		},
 	}
 }
 

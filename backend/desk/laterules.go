@@ -21,10 +21,10 @@ func (d *Desk) remainingAction(state *record.State, kind *record.Kind, do automa
 	isSetLater := func(field string) bool {
 		return slices.ContainsFunc(state.Fields[field].Values, func(held record.Held) bool { return isLater(held.Origin) })
 	}
-	status, rules := workflowField(kind), d.statusRules(state)
+	status, rules := WorkflowField(kind), d.StatusRules(state)
 	phaseChanged := slices.ContainsFunc(state.Fields[trait.FieldPhases].Items, func(item record.Item) bool { return isLater(item.Origin) })
 	// An agent's reply or assignment starts work in an edit of its own, which directly follows the trigger and is part of the same action.
-	movedOn := phaseChanged || isSetLater(status) && !d.isStartOfWork(state, status) && state.Text(status) != assignedState(rules.machine)
+	movedOn := phaseChanged || isSetLater(status) && !d.isStartOfWork(state, status) && state.Text(status) != assignedState(rules.Machine)
 	movedOn = movedOn || conversion.IsFormer(state) // the rule's status belongs to the former workflow
 	var outdated []string
 	if movedOn && do.Status != "" && do.Status != state.Text(status) {

@@ -14,6 +14,14 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
+// GatewayAccess relates what a node issues for people and scripts to the credentials with which they signed in to it.
+type GatewayAccess struct {
+	// Note returns the system edits that record with which credential a node's edit was made. It is zero if none was used.
+	Note func(records *RecordCache, edit record.Origin, credential record.ID) ([]record.Draft, error)
+	// Origins returns the edits that issued the credentials with which a node's edit may have been made.
+	Origins func(records *RecordCache, edit record.Origin) []record.Origin
+}
+
 // Module is what an ITSM area adds to the desk. Every part is optional.
 //
 // The leader evaluates guards and effects, and all replicas must reach the same result. They may read only the context that they are given
@@ -43,6 +51,10 @@ type Module struct {
 	// Gateway is set by the area that signs people and scripts in at a node.
 	Gateway *GatewayAccess
 
+	// NoteSeen notes in the mutations of a record what their author sees, by which the leader judges them. It runs on the author's device.
+	NoteSeen func(d *Desk, state *record.State, author record.ID, mutations []record.Mutation)
+	// CompleteCreation returns the draft that creates the record id, with what follows from it on the author's device.
+	CompleteCreation func(d *Desk, draft record.Draft, id record.ID) record.Draft
 	// IsRedundant reports whether a person's edit asks for something that has been achieved otherwise. The leader then commits it without
 	// effect instead of parking it.
 	IsRedundant func(d *Desk, r record.Reader, e *record.Edit) (bool, error)
@@ -195,8 +207,8 @@ type FieldRules struct {
 // GuardStage is the point in the validation of an edit at which a guard runs. The first refusal is the one that its author sees.
 type GuardStage int
 
-// The stages, in the order in which they run. Edits of the system pass only BeforeSave and AuthorsDevice, and those on a person's behalf
-// also ProtectedFacts and Ownership.
+// The stages, in the order in which they run. Edits of the system pass only BeforeSave, OnLeader and AuthorsDevice, and those on a
+// person's behalf also ProtectedFacts and Ownership.
 const (
 	// BeforeSave runs on the author's device for an edit of an existing record, before permissions are checked. It refuses with an error.
 	BeforeSave GuardStage = iota
@@ -206,6 +218,8 @@ const (
 	ProtectedFacts
 	// Ownership is the part of ProtectedFacts that runs for each mutation of an existing record. It protects what others have attested.
 	Ownership
+	// OnLeader runs once, on the leader only, for edits of the system too. It refuses what has come too late.
+	OnLeader
 	// AuthorsDevice runs once, on the author's device only. Conflicts that arise between devices are shown to people afterwards.
 	AuthorsDevice
 	// WholeEdit runs once for an edit that is not an import.
@@ -234,6 +248,7 @@ type GuardContext struct {
 	Author    record.ID
 	Action    string
 	Mutations []record.Mutation
+	Edit      *record.Edit // set in the stage OnLeader
 
 	// Roles and IsAdministrator describe Author, and IsAutomated says that the system acts on their behalf. They are set in the stages
 	// ProtectedFacts and Ownership.
@@ -260,16 +275,16 @@ func (c *GuardContext) Values() map[record.ID]map[string]record.Value {
 
 // Invalid returns the refusal of an invalid edit with this message, or nil if the message is empty.
 func Invalid(message i18n.Text) *record.Reason {
-	return refusalFor(fault.Invalid, message)
+	return RefusalFor(fault.Invalid, message)
 }
 
 // Forbidden returns the refusal of a forbidden edit with this message, or nil if the message is empty.
 func Forbidden(message i18n.Text) *record.Reason {
-	return refusalFor(fault.Forbidden, message)
+	return RefusalFor(fault.Forbidden, message)
 }
 
-// refusalFor returns a refusal with a code and message, or nil if the message is empty.
-func refusalFor(code fault.Code, message i18n.Text) *record.Reason {
+// RefusalFor returns a refusal with a code and message, or nil if the message is empty.
+func RefusalFor(code fault.Code, message i18n.Text) *record.Reason {
 	if message.IsZero() {
 		return nil
 	}
@@ -279,13 +294,15 @@ func refusalFor(code fault.Code, message i18n.Text) *record.Reason {
 // EffectStage is the point in the leader's decision at which an effect runs.
 type EffectStage int
 
-// The stages, in the order in which they run. The first three run once for each record that the edit touches.
+// The stages, in the order in which they run. The first four run once for each record that the edit touches.
 const (
 	// BeforeDerivedFields runs after the priority is derived.
 	BeforeDerivedFields EffectStage = iota
 	// BeforeApproval runs after KindRules.Derived.
 	BeforeApproval
-	// AfterApproval runs after approvers are asked and votes are counted.
+	// AtApproval asks approvers and counts votes.
+	AtApproval
+	// AfterApproval sees what has come of that.
 	AfterApproval
 	// AfterEdit runs once for the whole edit, after automation rules are triggered.
 	AfterEdit
@@ -312,8 +329,10 @@ type EffectContext struct {
 	Touched map[record.ID]*record.State
 	// State is the record at hand after the edit. It is nil in the stage AfterEdit.
 	State *record.State
-	// Edited holds the values that the edit sets on State, in the first three stages.
+	// Edited holds the values that the edit sets on State, in the first four stages.
 	Edited map[string]record.Value
+	// Computed holds those of the derived mutations that set State's derived fields, from the stage BeforeApproval to AfterApproval.
+	Computed []record.Mutation
 	// Derived holds the mutations that have been derived so far.
 	Derived []record.Mutation
 }

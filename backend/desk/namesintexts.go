@@ -20,8 +20,8 @@ func possibleNames(text string) iter.Seq[string] {
 	}
 }
 
-// beginsWithName reports whether a text is a name, alone or followed by a comma and a detail.
-func beginsWithName(text, name string) bool {
+// BeginsWithName reports whether a text is a name, alone or followed by a comma and a detail.
+func BeginsWithName(text, name string) bool {
 	rest, begins := strings.CutPrefix(reference.Key(text), reference.Key(name))
 	return begins && (rest == "" || strings.HasPrefix(strings.TrimSpace(rest), ","))
 }
@@ -32,7 +32,7 @@ func NameIn(d *Desk, target *record.State, text string) string {
 	if !strings.Contains(text, ",") || !slices.Contains(d.NamedInTexts(), target.Kind) {
 		return text
 	}
-	own, site := d.nameInTexts(target)
+	own, site := d.NameInTexts(target)
 	records := d.Records()
 	isNear := func(id record.ID) bool {
 		return records.Get(id) != nil && (site == "" || records.Get(id).Space.Site() == site)
@@ -49,7 +49,7 @@ func NameIn(d *Desk, target *record.State, text string) string {
 // textsNaming returns a test for those texts in the field of q that name target. No text follows the rename of a retired record, so its
 // former names count too, unless another record has them now.
 func textsNaming(d *Desk, table *query.Table, q query.Referral, target *record.State) func(string) bool {
-	name, _ := d.nameInTexts(target)
+	name, _ := d.NameInTexts(target)
 	keys, texts := []string{reference.Key(name)}, map[string]bool{}
 	for _, tenure := range d.names.OfRecord(target) {
 		if tenure.To != 0 && succession.IsRetired(target) && !isBorneByOther(d, target, &record.Definition{Target: target.Kind}, tenure) {
@@ -57,7 +57,7 @@ func textsNaming(d *Desk, table *query.Table, q query.Referral, target *record.S
 		}
 	}
 	q.Matches = func(text string) bool { // only collects, because the table is locked meanwhile
-		if slices.ContainsFunc(keys, func(key string) bool { return beginsWithName(text, key) }) {
+		if slices.ContainsFunc(keys, func(key string) bool { return BeginsWithName(text, key) }) {
 			texts[text] = true
 		}
 		return false
@@ -69,11 +69,11 @@ func textsNaming(d *Desk, table *query.Table, q query.Referral, target *record.S
 	return func(text string) bool { return texts[text] }
 }
 
-// withNameOf returns a text that names from, with the name of to instead and the same detail.
-func withNameOf(d *Desk, text string, from, to *record.State) string {
+// WithNameOf returns a text that names from, with the name of to instead and the same detail.
+func WithNameOf(d *Desk, text string, from, to *record.State) string {
 	old := NameIn(d, from, text)
-	name, _ := d.nameInTexts(to)
-	if strings.Count(name, ",") > strings.Count(old, ",") && beginsWithName(text, name) { // "Acme, Inc." has replaced "Acme" already
+	name, _ := d.NameInTexts(to)
+	if strings.Count(name, ",") > strings.Count(old, ",") && BeginsWithName(text, name) { // "Acme, Inc." has replaced "Acme" already
 		return text
 	}
 	// Without a current record at the end of the chain, the text could pass between retired namesakes for ever.

@@ -7,9 +7,9 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// isObsolete reports whether a system edit is no longer needed when it is decided, because another leader proposed the same or it is no
-// longer due. Nobody has to review such an edit, so it is committed without effect instead of being parked.
-func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Stamp) (bool, error) {
+// IsObsoleteProposal reports whether a system edit is no longer needed when it is decided, because another leader proposed the same or it
+// is no longer due. Nobody has to review such an edit, so it is committed without effect instead of being parked.
+func (d *Desk) IsObsoleteProposal(r record.Reader, e *record.Edit, received clock.Stamp) (bool, error) {
 	if len(e.Mutations) == 0 || e.Unreadable != "" {
 		return false, nil
 	}
@@ -24,19 +24,17 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		if state == nil {
 			return true, nil
 		}
-		at, closes := d.desk.closesAt(state)
+		at, closes := d.closesAt(state)
 		return !closes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
 	case actionResume:
 		if state == nil {
 			return true, nil
 		}
-		at, resumes := d.desk.resumesAt(state)
+		at, resumes := d.resumesAt(state)
 		return !resumes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
 	case actionDateTransition:
 		return state == nil || d.isDateTransitionObsolete(state, e, received), nil
-	case ActionReroute:
-		return d.desk.Approvals().isRerouteObsolete(r, state, e), nil
-	case actionAutomate:
+	case ActionAutomate:
 		return state == nil || isRunFinished(state, e) || isRunOutdated(state, e), nil
 	case actionInactivity:
 		return state == nil || d.isInactivityEditObsolete(r, state, e, received), nil
@@ -44,12 +42,11 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		return state == nil || state.Text(FieldMain) != e.Mutations[0].Base.AsText(), nil
 	case actionRecur:
 		return state != nil, nil
-	case ActionMail, ActionPortal, ActionUpsert, ActionDirectory, ActionLeaver, ActionPage, ActionSchedule, ActionIssue, ActionAccess,
-		ActionInheritRestriction, actionReviewErasure:
-		return isSuperseded(state, e), nil
+	case ActionMail, ActionPortal, ActionUpsert, ActionDirectory, ActionLeaver, ActionPage, ActionSchedule, ActionIssue, ActionAccess:
+		return IsSuperseded(state, e), nil
 	}
-	if isObsolete := d.desk.hooks.actions[e.Action].IsObsolete; isObsolete != nil {
-		return isObsolete(&ProposalContext{Desk: d.desk, Reader: r, State: state, Edit: e, Received: received})
+	if isObsolete := d.hooks.actions[e.Action].IsObsolete; isObsolete != nil {
+		return isObsolete(&ProposalContext{Desk: d, Reader: r, State: state, Edit: e, Received: received})
 	}
 	return false, nil
 }

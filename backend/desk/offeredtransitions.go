@@ -44,9 +44,9 @@ func (d *Desk) OfferedTransitions(state *record.State, field string, person reco
 		return nil, err
 	}
 	current, filled := state.Shown(field).AsText(), d.withoutExpiredReasons(machine, state, field)
-	expired := slices.DeleteFunc(d.hooks.reasonFields(), func(name string) bool { return filled.Shown(name).Equal(state.Shown(name)) })
+	expired := slices.DeleteFunc(d.ReasonFields(), func(name string) bool { return filled.Shown(name).Equal(state.Shown(name)) })
 	var steps []OfferedTransition
-	for _, path := range slices.Concat(d.Approvals().nextPaths(machine, state, current), pathsToResolved(machine, current)) {
+	for _, path := range slices.Concat(d.nextPaths(machine, state, current), pathsToResolved(machine, current)) {
 		last := path[len(path)-1]
 		step := OfferedTransition{To: last.To, Label: last.Label, Allowed: true, Required: missingOnPath(kind, machine, filled, path)}
 		step.Expired = expired
@@ -70,7 +70,7 @@ func (d *Desk) OfferedTransitions(state *record.State, field string, person reco
 				return nil, err
 			}
 		}
-		reason, err := d.authorize(d.Views(), person, "edit", []record.Mutation{{
+		reason, err := d.Authorize(d.Views(), person, "edit", []record.Mutation{{
 			Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(last.To),
 		}})
 		if err != nil {

@@ -45,7 +45,7 @@ func (d *Desk) permissionsForEdit(r record.Reader, author record.ID, action stri
 		}
 		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || reportsClonedDevice(kind, m) ||
 			d.settlesOwnVotes(author, m) || d.dismissesOwnNotice(author, m) ||
-			(isPartOfVote(m) || !d.Approvals().selfReportRefusal(m).IsZero()) && action != ActionImport || clearsMention(m) {
+			(isPartOfVote(m) || !d.SelfReportRefusal(m).IsZero()) && action != ActionImport || ClearsMention(m) {
 			continue // these need no permission
 		}
 		if isUnrestricted := d.RulesOf(kind).IsUnrestricted; isUnrestricted != nil && isUnrestricted(m) {
@@ -106,7 +106,7 @@ func (d *Desk) permissionForField(kind, action string, m *record.Mutation, creat
 	switch {
 	case kind == "":
 		return policy.TicketEdit // the kind of a missing record is unknown
-	case isReassignment(action, m):
+	case IsReassignment(action, m):
 		return policy.ApprovalReassign
 	case kind == clusterrecovery.Cluster:
 		return policy.ClusterManage
@@ -222,11 +222,17 @@ type views struct{ store Store }
 // Committed implements record.Reader. Despite its name, it returns the record with its tentative edits applied.
 func (v views) Committed(id record.ID) (*record.State, error) { return v.store.View(id) }
 
+// ShowsTentative reports whether a reader is one from Desk.Views, so that a rule runs on its author's device.
+func ShowsTentative(r record.Reader) bool {
+	_, isViews := r.(views)
+	return isViews
+}
+
 // CheckLocally returns at once the error for a draft that lacks permissions, changes a protected fact without authority, sets an invalid
 // restriction, edits a moved ticket, fails a guard or has invalid values, as far as this device can know. It does not check that the
 // workflow allows a transition. op names the caller in the error.
 func (d *Desk) CheckLocally(op string, draft record.Draft) error {
-	reason, err := d.authorize(d.Views(), draft.Author, draft.Action, draft.Mutations)
+	reason, err := d.Authorize(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	if err != nil {
 		return err
 	}
@@ -239,16 +245,16 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	if err := d.CheckProtectedFacts(d.Views(), draft); err != nil {
 		return err
 	}
-	if err := d.Restrictions().checkLocally(op, draft); err != nil {
+	if err := d.checkRestrictionsLocally(op, draft); err != nil {
 		return err
 	}
 	if err := checkSiteTakesWork(d, op, draft); err != nil {
 		return err
 	}
-	if reason, err = d.refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
+	if reason, err = d.RefuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}
-	if reason != nil && d.clientActedAt.IsZero() { // a phone's action has happened already, so the leader parks it
+	if reason != nil && !d.IsClientAction() { // a phone's action has happened already, so the leader parks it
 		site, number := reason.Args["site"], reason.Args["number"]
 		if number == "" {
 			return fault.New(
@@ -274,15 +280,15 @@ func (d *Desk) CheckLocally(op string, draft record.Draft) error {
 	return fault.New(fault.Code(reason.Code), op, reason.Message())
 }
 
-// authorize returns the reason why a person may not make an edit, or nil. They must have the permissions, except for their own contact
+// Authorize returns the reason why a person may not make an edit, or nil. They must have the permissions, except for their own contact
 // details, personal views and sign-in on a shared device, and be active, unless endsLockout applies. It also protects the last
 // administrator and the evidence of offline admissions. The zero author is the system, which only must not remove the last administrator.
-func (d *Desk) authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+func (d *Desk) Authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return d.protectLastAdministrator(r, mutations)
 	}
 	if slices.ContainsFunc(mutations, writesAdmissionEvidence) {
-		return invalidAdmissionRefusal(), nil
+		return InvalidAdmissionRefusal(), nil
 	}
 	if reason := refuseInactiveAuthor(r, author); reason != nil {
 		if ends, err := d.endsLockout(r, author, mutations); ends || err != nil {
@@ -296,7 +302,7 @@ func (d *Desk) authorize(r record.Reader, author record.ID, action string, mutat
 	if own, err := savedview.TouchesOnlyPersonalViews(r, author, mutations); own || err != nil {
 		return nil, err
 	}
-	if own, err := d.Sharing().touchesOnlyOwnSignIn(r, author, mutations); own || err != nil {
+	if own, err := d.touchesOnlyOwnSignIn(r, author, mutations); own || err != nil {
 		return nil, err
 	}
 	roles, err := RolesOf(r, author)
@@ -311,18 +317,7 @@ func (d *Desk) authorize(r record.Reader, author record.ID, action string, mutat
 	if reason, err := d.guard(Authorisation, edit); reason != nil || err != nil {
 		return reason, err
 	}
-	if reason, err := d.protectLastAdministrator(r, mutations); reason != nil || err != nil {
-		return reason, err
-	}
-	for i := range mutations {
-		if !isReassignment(action, &mutations[i]) {
-			continue
-		}
-		if reason, err := d.Approvals().validateReassignment(r, &mutations[i]); reason != nil || err != nil {
-			return reason, err
-		}
-	}
-	return nil, nil
+	return d.protectLastAdministrator(r, mutations)
 }
 
 // requirePermissions refuses an edit that needs a permission which none of the roles has.

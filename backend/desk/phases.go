@@ -1,6 +1,8 @@
 package desk
 
 import (
+	"slices"
+
 	"github.com/google/uuid"
 
 	"holdfast/backend/engine/query"
@@ -9,6 +11,11 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 )
+
+// IsCancellation reports whether a state ends a record without its work being done.
+func IsCancellation(machine *workflow.Machine, to string) bool {
+	return slices.Contains(machine.Required("", to), trait.FieldCancelReason)
+}
 
 // IsFinalPhaseName reports whether a phase name, as PhaseOf returns it, is resolved or closed.
 func IsFinalPhaseName(phase string) bool {
@@ -45,7 +52,7 @@ func (d *Desk) PhaseMutations(r record.Reader, e *record.Edit, state *record.Sta
 	set := func(field string, value record.Value) record.Mutation {
 		return record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: value, Seen: state.SeenIn(field)}
 	}
-	derived := []record.Mutation{logPhase(state, e, to)}
+	derived := []record.Mutation{LogPhase(state, e, to)}
 	switch to {
 	case workflow.Resolved:
 		derived = append(derived, set(trait.FieldResolvedAt, record.Instant(e.Time)))
@@ -64,8 +71,8 @@ func (d *Desk) PhaseMutations(r record.Reader, e *record.Edit, state *record.Sta
 	return derived
 }
 
-// logPhase returns the mutation which logs that an edit moved a record to a phase.
-func logPhase(state *record.State, e *record.Edit, to workflow.Phase) record.Mutation {
+// LogPhase returns the mutation which logs that an edit moved a record to a phase.
+func LogPhase(state *record.State, e *record.Edit, to workflow.Phase) record.Mutation {
 	entry := map[string]record.Value{trait.ItemText: record.Text(string(to))}
 	if e.Action == ActionUndo {
 		entry[itemUndo] = record.Flag(true)
@@ -105,5 +112,5 @@ func (d *Desk) PhaseOf(state *record.State) string {
 	if !known {
 		return ""
 	}
-	return d.Phase(state.Kind, state.Shown(workflowField(kind)).AsText())
+	return d.Phase(state.Kind, state.Shown(WorkflowField(kind)).AsText())
 }

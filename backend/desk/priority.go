@@ -98,7 +98,7 @@ func (d *Desk) withPriority(state *record.State, mutations []record.Mutation) ([
 // backfillPriority returns the mutations that set the default impact and urgency, and the resulting priority, on a new ticket that lacks
 // them because an older release or an import created it. It skips an imported ticket that has a priority, or that is finished and has
 // neither impact nor urgency. A priority with an override reason stays. first is the edit's first mutation of that ticket.
-func (d *Decider) backfillPriority(e *record.Edit, state *record.State, first *record.Mutation) []record.Mutation {
+func (d *Desk) backfillPriority(e *record.Edit, state *record.State, first *record.Mutation) []record.Mutation {
 	if first.Op != record.OpCreate || e.Action == ActionImport && !hasOnlyImpactOrUrgency(state) && !d.isOpenWithoutPriority(state) {
 		return nil
 	}
@@ -109,7 +109,7 @@ func (d *Decider) backfillPriority(e *record.Edit, state *record.State, first *r
 	for _, field := range PriorityInputs {
 		fields[field] = state.Shown(field)
 	}
-	d.desk.setPriorityDefaults(fields)
+	d.setPriorityDefaults(fields)
 	var derived []record.Mutation
 	for _, field := range PriorityInputs {
 		if len(state.Shown(field)) == 0 {
@@ -119,19 +119,19 @@ func (d *Decider) backfillPriority(e *record.Edit, state *record.State, first *r
 	if len(derived) == 0 || HasText(state.Shown(trait.FieldPriorityReason)) && len(state.Shown(trait.FieldPriority)) > 0 {
 		return derived
 	}
-	key, _ := d.desk.priorityFromMatrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
+	key, _ := d.priorityFromMatrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
 	return append(derived, set(trait.FieldPriority, record.Text(key)))
 }
 
 // isOpenWithoutPriority reports whether an imported ticket is still open and has no impact, urgency or priority. It would then never be
 // due. Finished tickets stay as the source has them.
-func (d *Decider) isOpenWithoutPriority(state *record.State) bool {
+func (d *Desk) isOpenWithoutPriority(state *record.State) bool {
 	for _, field := range append([]string{trait.FieldPriority}, PriorityInputs...) {
 		if len(state.Shown(field)) > 0 {
 			return false
 		}
 	}
-	phase := workflow.Phase(d.desk.PhaseOf(state))
+	phase := workflow.Phase(d.PhaseOf(state))
 	return phase == workflow.Open || phase == workflow.Paused
 }
 
@@ -145,7 +145,7 @@ func hasOnlyImpactOrUrgency(state *record.State) bool {
 // recomputePriority returns the mutation that derives a ticket's priority again after an edit of its impact, urgency, priority or override
 // reason. An override with a reason stays, and so does a priority that an import brings or that resolves a conflict. Any other priority
 // that the edit sets without a reason is replaced.
-func (d *Decider) recomputePriority(
+func (d *Desk) recomputePriority(
 	r record.Reader, e *record.Edit, state *record.State, edited map[string]record.Value,
 ) []record.Mutation {
 	if e.Action == ActionImport && len(state.Shown(trait.FieldPriority)) > 0 {
@@ -162,7 +162,7 @@ func (d *Decider) recomputePriority(
 	if err != nil || before != nil && resolvesPriorityConflict(before, edited) {
 		return nil
 	}
-	want, ok := d.desk.priorityFromMatrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
+	want, ok := d.priorityFromMatrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
 	if !ok || HasText(state.Shown(trait.FieldPriorityReason)) {
 		want = ""
 		if before != nil {
@@ -180,10 +180,10 @@ func (d *Decider) recomputePriority(
 
 // derivePriority returns the leader's mutations of a record's impact, urgency and priority. first is the edit's first mutation of the
 // record, and edited holds all values that the edit sets on it.
-func (d *Decider) derivePriority(
+func (d *Desk) derivePriority(
 	r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, edited map[string]record.Value,
 ) []record.Mutation {
-	if !d.desk.Kinds().Has(state.Kind, trait.Prioritised) {
+	if !d.Kinds().Has(state.Kind, trait.Prioritised) {
 		return nil
 	}
 	if backfilled := d.backfillPriority(e, state, first); len(backfilled) > 0 {

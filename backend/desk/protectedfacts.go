@@ -24,9 +24,9 @@ const (
 	FactClosedMonths ProtectedFact = "closed_months"
 )
 
-// protectFacts is the one check of protected facts. It judges an edit by its responsible person, whatever its route and action, and returns
+// ProtectFacts is the one check of protected facts. It judges an edit by its responsible person, whatever its route and action, and returns
 // the reason to refuse it or nil. The system's own work has no such person and passes.
-func (d *Desk) protectFacts(r record.Reader, draft record.Draft) (*record.Reason, error) {
+func (d *Desk) ProtectFacts(r record.Reader, draft record.Draft) (*record.Reason, error) {
 	person := cmp.Or(draft.Author, draft.OnBehalfOf)
 	if person == (record.ID{}) {
 		return nil, nil
@@ -52,7 +52,7 @@ func (d *Desk) protectFacts(r record.Reader, draft record.Draft) (*record.Reason
 func protectedFactGuards() (guards []Guard) {
 	for _, check := range []func(*GuardContext) (*record.Reason, error){
 		guardAutomatedPermissions, guardAuthorship, guardConfidentialTeams, guardPrivilegedPeople, guardAudience, guardAttestations,
-		guardVotes, guardApprovalStatus, guardGainedApprovers, guardImplementer, guardConfirmations, guardPublications, guardRestrictedRuns,
+		guardConfirmations, guardPublications, guardRestrictedRuns,
 	} {
 		guards = append(guards, Guard{Stage: ProtectedFacts, Check: check})
 	}
@@ -62,7 +62,7 @@ func protectedFactGuards() (guards []Guard) {
 // CheckProtectedFacts returns the error with which the leader would refuse a draft because of its responsible person, so that a job can
 // report it instead of leaving a parked edit.
 func (d *Desk) CheckProtectedFacts(r record.Reader, draft record.Draft) error {
-	reason, err := d.protectFacts(r, draft)
+	reason, err := d.ProtectFacts(r, draft)
 	if err != nil || reason == nil {
 		return err
 	}
@@ -73,13 +73,13 @@ func (d *Desk) CheckProtectedFacts(r record.Reader, draft record.Draft) error {
 	return fault.New(code, "desk.Change", reason.Message())
 }
 
-// isMigration reports whether an edit is an import that may bring another tool's decisions: an administrator's, or a confirmed one.
-func (d *Desk) isMigration(r record.Reader, e *record.Edit) bool {
-	return e.Action == ActionImport && d.hasFullAuthority(r, e)
+// IsMigration reports whether an edit is an import that may bring another tool's decisions: an administrator's, or a confirmed one.
+func (d *Desk) IsMigration(r record.Reader, e *record.Edit) bool {
+	return e.Action == ActionImport && d.HasFullAuthority(r, e)
 }
 
-// hasFullAuthority reports whether an administrator or the system itself is responsible for an edit.
-func (d *Desk) hasFullAuthority(r record.Reader, e *record.Edit) bool {
+// HasFullAuthority reports whether an administrator or the system itself is responsible for an edit.
+func (d *Desk) HasFullAuthority(r record.Reader, e *record.Edit) bool {
 	return e.Responsible() == record.ID{} || d.IsAdministrator(r, e.Responsible())
 }
 
@@ -96,7 +96,7 @@ func (c *GuardContext) RestoresHistory(id record.ID) bool {
 		return false
 	}
 	state := c.Existing(id)
-	return state == nil || !isManagedHere(state)
+	return state == nil || !IsManagedHere(state)
 }
 
 // Existing returns a record as it is before the edit, or nil if it does not exist or has only reserved its number. It needs c.Records.

@@ -49,7 +49,7 @@ func guardPublications(c *GuardContext) (*record.Reason, error) {
 	}
 	from, to := parts[0].Base.AsText(), parts[0].Value.AsText()
 	change, err := rules.ReadPublication(c.Reader, from, to, parts[len(parts)-1].Value.AsNamed()[ItemPack].AsBytes())
-	if _, isLocal := c.Reader.(views); !isLocal && c.Existing(RepositoryID).Text(FieldMain) != from {
+	if !ShowsTentative(c.Reader) && c.Existing(RepositoryID).Text(FieldMain) != from {
 		return overtakenRefusal(c.Reader, from, err == nil && len(parts) == len(c.Mutations))
 	}
 	if fault.Is(err, fault.Invalid) {
@@ -123,7 +123,7 @@ func refuseRoleChanges(c *GuardContext, before, after *policy.Policy) *record.Re
 		}
 	}
 	changed := slices.DeleteFunc(permissions, func(permission string) bool {
-		had, have := rolesWith(before, permission), rolesWith(after, permission)
+		had, have := RolesWith(before, permission), RolesWith(after, permission)
 		isGiven := slices.ContainsFunc(have, func(role string) bool { return !slices.Contains(had, role) })
 		isTaken := len(have) < len(had) && slices.Contains(administrativePermissions, permission)
 		return !isGiven && !isTaken || before.May(c.Roles, permission).Allowed
@@ -142,13 +142,13 @@ func refuseRoleChanges(c *GuardContext, before, after *policy.Policy) *record.Re
 // lacksAdministrator reports whether nobody has a role that may grant roles, which only a publication can repair. Lists that are not
 // loaded yet prove nothing.
 func lacksAdministrator(d *Desk, p *policy.Policy) bool {
-	roles := rolesWith(p, policy.RoleGrant)
+	roles := RolesWith(p, policy.RoleGrant)
 	return len(roles) == 0 ||
 		len(d.Having(identity.Person, nil)) > 0 && len(d.Having(identity.Person, map[string][]string{identity.FieldRoles: roles})) == 0
 }
 
-// rolesWith returns the sorted keys of the roles that have a permission.
-func rolesWith(p *policy.Policy, permission string) []string {
+// RolesWith returns the sorted keys of the roles that have a permission.
+func RolesWith(p *policy.Policy, permission string) []string {
 	return slices.Sorted(maps.Keys(p.Holders(permission)))
 }
 
@@ -174,7 +174,7 @@ func refuseLiftedDefaults(c *GuardContext, before, after *config.Restrictions) *
 			if pair[1][key] == name {
 				continue
 			}
-			team, err := c.Desk.Restrictions().restrictionTeam(c.Reader, name)
+			team, err := c.Desk.RestrictionTeam(c.Reader, name)
 			if err != nil || !identity.IsMember(c.Reader, c.Author, team) {
 				return Forbidden(i18n.T(
 					"desk.defaultRestrictionByMembers",

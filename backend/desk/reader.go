@@ -65,7 +65,7 @@ func (s readersStore) Append(ctx context.Context, drafts ...record.Draft) ([]rec
 		for i := range draft.Mutations {
 			id := draft.Mutations[i].Record
 			if !checked[id] && s.Filter.HidesID(id) {
-				return nil, errRestricted("desk.Append")
+				return nil, ErrRestricted("desk.Append")
 			}
 			checked[id] = true
 		}

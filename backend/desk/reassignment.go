@@ -33,7 +33,7 @@ func (c *RecordCache) Reassignment(holder, retired *record.State, now time.Time)
 		return record.Draft{}, false
 	}
 	kind, known := d.Kinds().Kind(holder.Kind)
-	if !known || returnsWhenUsed(retired) {
+	if !known || ReturnsWhenUsed(retired) {
 		return record.Draft{}, false
 	}
 	choice, _ := succession.Of(retired)
@@ -41,11 +41,11 @@ func (c *RecordCache) Reassignment(holder, retired *record.State, now time.Time)
 	passed, returned := SystemDraft(holder.Space, ActionSucceed, nil), SystemDraft(holder.Space, ActionSucceed, nil)
 	passed.OnBehalfOf = retired.Origin(succession.Field).Author
 	if choice.Scope == succession.Everything {
-		passed.Action = actionFollowMerge
+		passed.Action = ActionFollowMerge
 	}
 	for i := range kind.Fields {
 		field := &kind.Fields[i]
-		if !field.CanReferTo(retired.Kind) || keepsMovedRecord(d, kind.Name, retired) || isInConflict(holder, field.Name) {
+		if !field.CanReferTo(retired.Kind) || keepsMovedRecord(d, kind.Name, retired) || IsInConflict(holder, field.Name) {
 			continue
 		}
 		if successor != nil && choice.Scope.Covers(field, finished) {
@@ -54,7 +54,7 @@ func (c *RecordCache) Reassignment(holder, retired *record.State, now time.Time)
 			if !finished && slices.Contains(succession.ReturnedFrom(holder, field.Name), retired.ID) && !succession.IsRetired(successor) {
 				more.Mutations = append(more.Mutations, holder.SetMutation(field.Name, record.Ref(successor.ID)))
 			}
-			if len(more.Mutations) > len(passed.Mutations) && c.mayPassOn(holder, more, choice) {
+			if len(more.Mutations) > len(passed.Mutations) && c.MayPassOn(holder, more, choice) {
 				passed = more
 			}
 		}
@@ -67,11 +67,6 @@ func (c *RecordCache) Reassignment(holder, retired *record.State, now time.Time)
 	}
 	returned.Mutations = append(returned.Mutations, c.queueMutations(holder, retired)...)
 	return returned, true
-}
-
-func isInConflict(state *record.State, name string) bool {
-	field := state.Fields[name]
-	return len(field.Conflicts()) > 0
 }
 
 // StillRefers reports whether one of the records from AwaitingSuccessor has anything left to pass on. The lists may lag behind it.
@@ -102,7 +97,7 @@ func (c *RecordCache) queueMutations(holder, retired *record.State) []record.Mut
 	mutations := []record.Mutation{
 		{Op: record.OpAdd, Record: holder.ID, Field: succession.FieldReturnedFrom, Value: record.Ref(retired.ID)},
 	}
-	if holder.Ref(trait.FieldTeam) != (record.ID{}) || holder.Space.IsRestricted() || isInConflict(holder, trait.FieldTeam) {
+	if holder.Ref(trait.FieldTeam) != (record.ID{}) || holder.Space.IsRestricted() || IsInConflict(holder, trait.FieldTeam) {
 		return mutations
 	}
 	if team := c.QueueOf(retired); team != (record.ID{}) {
@@ -111,23 +106,23 @@ func (c *RecordCache) queueMutations(holder, retired *record.State) []record.Mut
 	return mutations
 }
 
-// mayPassOn reports whether the person who chose a successor could make a draft's edit of holder. An administrator's choice outlives their
+// MayPassOn reports whether the person who chose a successor could make a draft's edit of holder. An administrator's choice outlives their
 // account, except for protected facts. A merge changes no meaning, so it skips the checks of values.
-func (c *RecordCache) mayPassOn(holder *record.State, draft record.Draft, choice succession.Choice) bool {
+func (c *RecordCache) MayPassOn(holder *record.State, draft record.Draft, choice succession.Choice) bool {
 	d, person := c.desk, draft.OnBehalfOf
 	passes := func(reason *record.Reason, err error) bool {
 		c.Fail(err)
 		return reason == nil && err == nil
 	}
 	if !choice.ByAdministrator && (holder.Space.IsRestricted() && !identity.IsMember(c.from, person, holder.RestrictedTo()) ||
-		!passes(d.authorize(c.from, person, draft.Action, draft.Mutations))) {
+		!passes(d.Authorize(c.from, person, draft.Action, draft.Mutations))) {
 		return false
 	}
 	if choice.Scope != succession.Everything && !passes(d.validator().validateEdit(c.from, person, draft.Action, draft.Mutations)) {
 		return false
 	}
-	return d.checkAssigneeIsMember(holder, draft.Mutations) == nil && passes(d.protectFacts(c.from, draft)) &&
-		passes(d.refuseEditOfMoved(c.from, record.ID{}, draft.Mutations))
+	return d.checkAssigneeIsMember(holder, draft.Mutations) == nil && passes(d.ProtectFacts(c.from, draft)) &&
+		passes(d.RefuseEditOfMoved(c.from, record.ID{}, draft.Mutations))
 }
 
 // retiredTargets returns the retired records that a record refers to, as far as the lists know.
@@ -142,12 +137,12 @@ func (d *Desk) retiredTargets(state *record.State) (ids []record.ID) {
 		if !field.IsReference() || field.Meaning == record.Binding && !IsReliedOn(field) {
 			continue
 		}
-		for _, value := range valuesIn(state, field.Name) {
+		for _, value := range ValuesIn(state, field.Name) {
 			if field.Type == record.TypeText {
 				for name := range possibleNames(value.AsText()) {
 					ids = append(ids, d.retiredNamed(field.Target, name)...)
 				}
-			} else if id := targetOf(field, value); tables.IsRetired(id) {
+			} else if id := TargetOf(field, value); tables.IsRetired(id) {
 				ids = append(ids, id)
 			}
 		}
@@ -180,7 +175,7 @@ func isReassignmentObsolete(c *ProposalContext) (bool, error) {
 	}
 	records := c.Desk.RecordsFrom(c.Reader)
 	if c.Edit.Mutations[0].Op == record.OpRestore {
-		isDue := returnsWhenUsed(c.State) || records.conflictsWithUndo(c.State)
+		isDue := ReturnsWhenUsed(c.State) || records.conflictsWithUndo(c.State)
 		return !isDue, records.Err()
 	}
 	isDue := slices.ContainsFunc(c.Desk.retiredTargets(c.State), func(id record.ID) bool {

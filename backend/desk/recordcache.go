@@ -10,6 +10,14 @@ import (
 	"holdfast/backend/engine/record"
 )
 
+// AppliedHistory returns a record's history without parked edits and erasures. Tentative edits come last.
+func (d *Desk) AppliedHistory(id record.ID) ([]record.Change, error) {
+	rows, err := d.ReadHistory(id)
+	return slices.DeleteFunc(slices.Clone(rows), func(row record.Change) bool {
+		return row.Result == record.Parked || row.Result == record.Poison || row.Action == string(record.OpRedact)
+	}), err
+}
+
 // RecordCache reads each record once, for rules that follow references between records. A record that cannot be read counts as missing,
 // and Err reports that afterwards. Use one cache for one operation; it is not safe for concurrent use.
 type RecordCache struct {

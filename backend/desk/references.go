@@ -12,6 +12,15 @@ import (
 	"holdfast/backend/engine/succession"
 )
 
+// NumberOrTitle names a record in a message. A record has no number until it is committed.
+func (d *Desk) NumberOrTitle(state *record.State) string {
+	kind, known := d.Kinds().Kind(state.Kind)
+	if number := state.Text(record.FieldNumber); number != "" || !known {
+		return number
+	}
+	return state.Text(kind.Title)
+}
+
 // NameHistory knows the current and former names of records. It is safe for concurrent use.
 type NameHistory interface {
 	// OfRecord lists the names of one record.

@@ -23,15 +23,15 @@ func withoutReplacements(d *Desk, kind *record.Kind, before, after *record.State
 		return slices.Contains(changed, f.Name)
 	})
 	isReplaced := func(name string) bool {
-		if machine := rules.Configuration.Workflow(kind.Name); machine != nil && name == workflowField(kind) {
+		if machine := rules.Configuration.Workflow(kind.Name); machine != nil && name == WorkflowField(kind) {
 			return d.PhaseOf(before) == d.PhaseOf(after) &&
 				!slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == before.Text(name) })
 		}
-		if len(valuesIn(before, name)) == 0 {
+		if len(ValuesIn(before, name)) == 0 {
 			return isConverted && (strings.HasPrefix(name, record.CustomFieldPrefix) || name == record.FieldCurrency)
 		}
 		choices := rules.Configuration.Choices(kind.Name, name)
-		return len(choices) > 0 && slices.ContainsFunc(valuesIn(before, name), func(value record.Value) bool {
+		return len(choices) > 0 && slices.ContainsFunc(ValuesIn(before, name), func(value record.Value) bool {
 			return !slices.ContainsFunc(choices, func(choice config.Choice) bool { return choice.Key == value.AsText() })
 		})
 	}

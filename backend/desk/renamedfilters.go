@@ -26,7 +26,7 @@ func renamedFilters(d *Desk, holder *record.State, filters *record.Definition) (
 			if !slices.Contains(listed, kinds[k].Name) && (len(listed) > 0 || !kinds[k].Has(trait.HasSLA)) {
 				continue
 			}
-			if field, _ := kinds[k].Field(text[:at]); namesRecord(&field) {
+			if field, _ := kinds[k].Field(text[:at]); NamesRecord(&field) {
 				if id, detail := renamedInText(d, holder, &field, text[at+1:], holder.Changed.At); id != (record.ID{}) {
 					renamed = append(renamed, renamedFilter{text, text[:at+1], detail, id})
 				}
@@ -43,10 +43,10 @@ func (f renamedFilter) mutations(records *RecordCache, holder *record.State, set
 	if target == nil {
 		return nil
 	}
-	name, _ := records.desk.nameInTexts(target)
+	name, _ := records.desk.NameInTexts(target)
 	current := f.prefix + name + f.detail
 	if current == f.text || name == record.Removed {
 		return nil
 	}
-	return []record.Mutation{removal(holder, set, record.Text(f.text)), addition(holder, set, record.Text(current))}
+	return []record.Mutation{Removal(holder, set, record.Text(f.text)), Addition(holder, set, record.Text(current))}
 }

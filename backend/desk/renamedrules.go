@@ -14,7 +14,7 @@ import (
 func WithCurrentNames(d *Desk, rule *automation.Rule, kind *record.Kind, holder *record.State) *automation.Rule {
 	extended := func(conditions []record.Condition) []record.Condition {
 		for i, condition := range conditions {
-			if field, _ := kind.Field(condition.Field); namesRecord(&field) {
+			if field, _ := kind.Field(condition.Field); NamesRecord(&field) {
 				conditions = slices.Clone(conditions)
 				for _, text := range condition.Values {
 					conditions[i].Values = slices.Concat(conditions[i].Values, currentTexts(d, holder, field.Target, rule.Do.File, text))
@@ -31,7 +31,7 @@ func WithCurrentNames(d *Desk, rule *automation.Rule, kind *record.Kind, holder 
 // writeCurrentNames replaces, in place, the former names that a rule in a file would set in holder.
 func writeCurrentNames(d *Desk, file string, kind *record.Kind, holder *record.State, mutations []record.Mutation) {
 	rename := func(name string, value *record.Value) {
-		if field, _ := kind.Field(name); namesRecord(&field) {
+		if field, _ := kind.Field(name); NamesRecord(&field) {
 			if texts := currentTexts(d, holder, field.Target, file, value.AsText()); len(texts) == 1 {
 				*value = record.Text(texts[0])
 			}
@@ -55,7 +55,7 @@ func currentTexts(d *Desk, holder *record.State, kind, file, text string) (texts
 			if target == nil || target.RestrictedTo() != (record.ID{}) {
 				continue
 			}
-			switch name, site := d.nameInTexts(target); {
+			switch name, site := d.NameInTexts(target); {
 			case name == "" || name == record.Removed || !canNameIn(holder, site):
 			case reference.Key(name) == reference.Key(text[:end]):
 				texts = append(texts, text)

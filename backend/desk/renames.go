@@ -13,19 +13,19 @@ import (
 	"holdfast/backend/engine/succession"
 )
 
-// namesRecord reports whether a field is a text that names a record, as the location of an asset does.
-func namesRecord(field *record.Definition) bool {
+// NamesRecord reports whether a field is a text that names a record, as the location of an asset does.
+func NamesRecord(field *record.Definition) bool {
 	return field.Type == record.TypeText && field.Target != "" && field.Rule == record.RuleRegister
 }
 
-// means reports whether a value in a field of holder refers to a record. A text does so by a current or former name, in any letter case,
+// Means reports whether a value in a field of holder refers to a record. A text does so by a current or former name, in any letter case,
 // unless another record has that name now.
-func (d *Desk) means(holder *record.State, field *record.Definition, value record.Value, target *record.State) bool {
+func (d *Desk) Means(holder *record.State, field *record.Definition, value record.Value, target *record.State) bool {
 	if field.Type != record.TypeText {
-		return targetOf(field, value) == target.ID
+		return TargetOf(field, value) == target.ID
 	}
 	key := reference.Key(NameIn(d, target, value.AsText()))
-	_, site := d.nameInTexts(target)
+	_, site := d.NameInTexts(target)
 	return !target.Space.IsRestricted() && canNameIn(holder, site) &&
 		slices.ContainsFunc(d.names.OfRecord(target), func(t reference.Tenure) bool {
 			return t.Key == key && !isBorneByOther(d, holder, field, t)
@@ -61,7 +61,7 @@ func (d *Desk) bearersOf(holder *record.State, field *record.Definition, name st
 // renamedIn returns the record that a text field names by a former name, or zero. detail is what follows the name, as in
 // "Building 2, room 14".
 func (d *Desk) renamedIn(holder *record.State, field *record.Definition) (id record.ID, detail string) {
-	if !namesRecord(field) {
+	if !NamesRecord(field) {
 		return id, ""
 	}
 	return renamedInText(d, holder, field, holder.Text(field.Name), holder.Origin(field.Name).At)
@@ -96,7 +96,7 @@ func namesArchived(d *Desk, holder *record.State, field *record.Definition, name
 		if state == nil || !state.Archived || d.Records().Successor(id, succession.Everything) == bearer {
 			return false
 		}
-		_, site := d.nameInTexts(state)
+		_, site := d.NameInTexts(state)
 		return canNameIn(holder, site)
 	})
 }
@@ -146,8 +146,8 @@ func (c *RecordCache) CurrentNames(holder *record.State) []record.Draft {
 		for _, filter := range renamedFilters(d, holder, field) {
 			mutations = append(mutations, filter.mutations(c, holder, field.Name)...)
 		}
-		if id, detail := d.renamedIn(holder, field); c.Get(id) != nil && !isInConflict(holder, field.Name) {
-			if name, _ := d.nameInTexts(c.Get(id)); name+detail != holder.Text(field.Name) && name != record.Removed {
+		if id, detail := d.renamedIn(holder, field); c.Get(id) != nil && !IsInConflict(holder, field.Name) {
+			if name, _ := d.NameInTexts(c.Get(id)); name+detail != holder.Text(field.Name) && name != record.Removed {
 				mutations = append(mutations, holder.SetMutation(field.Name, record.Text(name+detail)))
 			}
 		}
@@ -155,14 +155,14 @@ func (c *RecordCache) CurrentNames(holder *record.State) []record.Draft {
 	if len(mutations) == 0 {
 		return nil
 	}
-	return []record.Draft{SystemDraft(holder.Space, actionFollowRename, mutations)}
+	return []record.Draft{SystemDraft(holder.Space, ActionFollowRename, mutations)}
 }
 
 // NamedInTexts returns the kinds whose records are named in the text fields of others.
 func (d *Desk) NamedInTexts() (kinds []string) {
 	for k := range d.kinds {
 		for i := range d.kinds[k].Fields {
-			if field := &d.kinds[k].Fields[i]; namesRecord(field) && !slices.Contains(kinds, field.Target) {
+			if field := &d.kinds[k].Fields[i]; NamesRecord(field) && !slices.Contains(kinds, field.Target) {
 				kinds = append(kinds, field.Target)
 			}
 		}
@@ -190,7 +190,7 @@ func (d *Desk) UsingFormerNames(target string, named []*record.State) (ids []rec
 	}
 	for _, kind := range d.kinds {
 		for i := range kind.Fields {
-			if field := &kind.Fields[i]; namesRecord(field) && field.Target == target {
+			if field := &kind.Fields[i]; NamesRecord(field) && field.Target == target {
 				found, _ := d.Tables().For(kind.Name).Referrers(query.Referral{Kind: kind.Name, Field: field.Name, Matches: matches})
 				ids = append(ids, found...)
 			} else if field.Query != nil && len(former) > 0 {

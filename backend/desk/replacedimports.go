@@ -64,7 +64,7 @@ func (c *RecordCache) ReplacementOf(state *record.State) (latest *record.State) 
 		latest.Kind != state.Kind && (!c.desk.RulesOf(state.Kind).IsTicket || !c.desk.RulesOf(latest.Kind).IsTicket) {
 		return nil
 	}
-	rows, err := c.desk.appliedHistory(state.ID)
+	rows, err := c.desk.AppliedHistory(state.ID)
 	c.Fail(err)
 	isUndone := false
 	for _, row := range rows {
@@ -77,7 +77,7 @@ func (c *RecordCache) ReplacementOf(state *record.State) (latest *record.State) 
 			isUndone = false // somebody has restored it beside its replacement
 		}
 	}
-	rows, err = c.desk.appliedHistory(latest.ID)
+	rows, err = c.desk.AppliedHistory(latest.ID)
 	if c.Fail(err); !isUndone || !slices.ContainsFunc(rows, func(row record.Change) bool { return row.Action == ActionImport }) {
 		return nil
 	}
@@ -149,9 +149,9 @@ func (c *RecordCache) replacing(undone *record.State) []record.Draft {
 		return nil
 	case to.Space == undone.Space:
 	case to.Space.IsRestricted() && (!undone.Space.IsRestricted() || isDue && !slices.ContainsFunc(late, restricts)):
-		return []record.Draft{inheritanceDraft(undone, to.RestrictedTo())}
+		return []record.Draft{InheritanceDraft(undone, to.RestrictedTo())}
 	case isDue && !to.Space.IsRestricted():
-		return []record.Draft{inheritanceDraft(to, undone.RestrictedTo())}
+		return []record.Draft{InheritanceDraft(to, undone.RestrictedTo())}
 	default:
 		return c.linking(undone, to)
 	}
@@ -159,14 +159,14 @@ func (c *RecordCache) replacing(undone *record.State) []record.Draft {
 		return c.linking(undone, to)
 	}
 	work, isComplete := c.lateWork(undone, to, late)
-	if number := undone.Shown(record.FieldNumber); len(number) > 0 && !hasElement(to, record.FieldFormerNumbers, number) {
-		work = append(work, addition(to, record.FieldFormerNumbers, number)) // Whoever did the work knows only this one.
+	if number := undone.Shown(record.FieldNumber); len(number) > 0 && !HasElement(to, record.FieldFormerNumbers, number) {
+		work = append(work, Addition(to, record.FieldFormerNumbers, number)) // Whoever did the work knows only this one.
 	}
 	importer := c.importerOf(to)
 	choice := succession.Choice{To: to.ID, Scope: succession.Everything, ByAdministrator: c.desk.IsAdministrator(c.from, importer)}
 	succeeding := undone.SetMutation(succession.Field, choice.Value())
 	succeeding.By = importer // references follow within this person's rights
-	mutations := slices.Concat([]record.Mutation{succeeding}, releaseUniqueValues(c.desk, undone), work, []record.Mutation{{
+	mutations := slices.Concat([]record.Mutation{succeeding}, ReleaseUniqueValues(c.desk, undone), work, []record.Mutation{{
 		Op: record.OpArchive, Record: undone.ID, Seen: append(undone.SeenAll(), undone.Changed.Edit),
 		By: importer, On: max(undone.Changed.At, to.Created.At) + 1, // see IsUndoneImport
 	}})
@@ -183,14 +183,14 @@ func (c *RecordCache) linking(undone, to *record.State) []record.Draft {
 	if !known || undone.Archived || c.desk.IsWorkedOnElsewhere(c.from, undone) {
 		return nil
 	}
-	rows, err := c.desk.appliedHistory(undone.ID)
+	rows, err := c.desk.AppliedHistory(undone.ID)
 	c.Fail(err)
 	value := record.Link{As: link.DuplicateOf, To: to.ID}.Value()
 	wasLinked := slices.ContainsFunc(rows, func(row record.Change) bool { return row.Result != "" && row.To.Equal(value) })
-	if _, hasLinks := kind.Field(record.FieldLinks); !hasLinks || wasLinked || hasElement(undone, record.FieldLinks, value) {
+	if _, hasLinks := kind.Field(record.FieldLinks); !hasLinks || wasLinked || HasElement(undone, record.FieldLinks, value) {
 		return nil
 	}
-	return []record.Draft{SystemDraft(undone.Space, actionReplace, []record.Mutation{addition(undone, record.FieldLinks, value)})}
+	return []record.Draft{SystemDraft(undone.Space, actionReplace, []record.Mutation{Addition(undone, record.FieldLinks, value)})}
 }
 
 // importerOf returns who imported a record. Its creation may name an author from the source instead.

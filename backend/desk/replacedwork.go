@@ -23,7 +23,7 @@ var uncopiedFields = []string{
 func isWork(row record.Change) bool {
 	isEntry := row.Field == trait.FieldNotes || row.Field == trait.FieldReplies
 	return row.Action != ActionImport && row.Action != record.ActionRewrite &&
-		(row.Author != record.ID{} || isEntry || slices.Contains([]string{actionAutomate, ActionMail, ActionPortal}, row.Action))
+		(row.Author != record.ID{} || isEntry || slices.Contains([]string{ActionAutomate, ActionMail, ActionPortal}, row.Action))
 }
 
 // lateRows returns the committed work on an undone record that its replacement has not received. wasRefused says that the leader has
@@ -82,7 +82,7 @@ func (c *RecordCache) lateWork(undone, to *record.State, late []record.Change) (
 }
 
 func (c *RecordCache) isBeyondItsAuthor(m record.Mutation) bool {
-	refusal, err := c.desk.protectFacts(c.from, record.Draft{OnBehalfOf: m.By, Action: actionReplace, Mutations: []record.Mutation{m}})
+	refusal, err := c.desk.ProtectFacts(c.from, record.Draft{OnBehalfOf: m.By, Action: actionReplace, Mutations: []record.Mutation{m}})
 	c.Fail(err)
 	return refusal != nil
 }
@@ -113,10 +113,10 @@ func (c *RecordCache) lateDifferences(undone, to *record.State, field *record.De
 			m = record.Mutation{Op: record.OpCount, Record: to.ID, Field: name, Delta: row.To.AsInteger() - row.From.AsInteger()}
 		case slices.ContainsFunc(rows[:i], isSameMember): // it takes back an earlier change
 			continue
-		case hasElement(undone, name, row.To) && !hasElement(to, name, row.To) && targetOf(field, row.To) != to.ID:
-			m = addition(to, name, row.To)
-		case hasElement(to, name, removed) && !hasElement(undone, name, row.From):
-			m = removal(to, name, removed)
+		case HasElement(undone, name, row.To) && !HasElement(to, name, row.To) && TargetOf(field, row.To) != to.ID:
+			m = Addition(to, name, row.To)
+		case HasElement(to, name, removed) && !HasElement(undone, name, row.From):
+			m = Removal(to, name, removed)
 		default:
 			continue
 		}
@@ -128,8 +128,8 @@ func (c *RecordCache) lateDifferences(undone, to *record.State, field *record.De
 
 // counterpartIn returns a member of an undone record's set as the replacement would hold it, where references name replacements too.
 func (c *RecordCache) counterpartIn(to *record.State, field *record.Definition, member record.Value) record.Value {
-	target := c.ReplacementOf(c.Get(targetOf(field, member)))
-	if target == nil || hasElement(to, field.Name, member) {
+	target := c.ReplacementOf(c.Get(TargetOf(field, member)))
+	if target == nil || HasElement(to, field.Name, member) {
 		return member
 	}
 	if link, isLink := record.LinkIn(member); isLink {
@@ -181,33 +181,33 @@ func (c *RecordCache) lateValue(
 	if field.Type == record.TypeMarkdown {
 		value, base = c.withReplacedLinks(value), c.withReplacedLinks(base)
 	}
-	m := replacement(to, field, value)
+	m := Replacement(to, field, value)
 	m.By = held[0].Author
-	rows, err := c.desk.appliedHistory(to.ID)
+	rows, err := c.desk.AppliedHistory(to.ID)
 	c.Fail(err)
 	origin := to.Origin(field.Name)
 	isContested := slices.ContainsFunc(rows, func(row record.Change) bool {
-		isOwnCopy := row.Action == actionReplace && row.Author == m.By && !isInConflict(to, field.Name)
+		isOwnCopy := row.Action == actionReplace && row.Author == m.By && !IsInConflict(to, field.Name)
 		return row.Edit == origin.Edit && row.Field == field.Name && isWork(row) && !isOwnCopy
 	})
 	switch {
 	case value.Equal(own), value.Equal(base):
 		return nil, true
 	case field.Rule == record.RuleState:
-		made, rules := m, c.desk.statusRules(to)
-		if made.From = base.AsText(); isContested && c.desk.isOvertakenStart(to, &made) {
+		made, rules := m, c.desk.StatusRules(to)
+		if made.From = base.AsText(); isContested && c.desk.IsOvertakenStart(to, &made) {
 			return nil, true // a person's decision wins over a start, as it does on one record
 		}
 		isWanted := func(state workflow.State) bool { return state.Key == value.AsText() }
-		return []record.Mutation{m}, rules.machine != nil && slices.ContainsFunc(rules.machine.States(), isWanted) &&
-			(rules.differOnlyByStarts(made.From, m.From) || !isContested && m.From == rules.machine.Initial())
+		return []record.Mutation{m}, rules.Machine != nil && slices.ContainsFunc(rules.Machine.States(), isWanted) &&
+			(rules.DifferOnlyByStarts(made.From, m.From) || !isContested && m.From == rules.Machine.Initial())
 	case isContested && (field.Hidden || field.Routine):
 		return nil, true
 	case m.Op == record.OpText && drafted != "" && len(own) == 0: // a draft cannot be in conflict with the published text
 		merged := textmerge.Merge(base.AsText(), to.Shown(drafted).AsText(), value.AsText())
 		m.Value = record.Text(merged.Text)
 		return []record.Mutation{m}, merged.Clean
-	case m.Op == record.OpText && !field.Hidden && (!own.Equal(base) || isInConflict(to, field.Name)):
+	case m.Op == record.OpText && !field.Hidden && (!own.Equal(base) || IsInConflict(to, field.Name)):
 		m.Seen, m.Base = nil, base // its author saw none of the replacement's texts
 	case isContested:
 		m.Seen = append(to.SeenIn(record.FieldArchived), to.Created.Edit)

@@ -37,7 +37,7 @@ func (d *Desk) withResumeOnReply(state *record.State, author record.ID, mutation
 	if !slices.ContainsFunc(mutations, isAnswer) || slices.ContainsFunc(mutations, isTransition) || d.IsFinished(state) {
 		return mutations
 	}
-	if !d.clientActedAt.IsZero() && d.clientActedAt.Before(state.Origin(trait.FieldStatus).When().Time()) {
+	if d.IsClientAction() && d.clientActedAt.Before(state.Origin(trait.FieldStatus).When().Time()) {
 		return mutations // a reply that was written before the hold does not answer it
 	}
 	if step, resumes := TransitionAfterReply(d, state); resumes {

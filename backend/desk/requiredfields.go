@@ -34,7 +34,7 @@ func (d *Desk) KeepExistingInPreset(
 		}
 		for _, pair := range m.With {
 			field, _ := kind.Field(pair.Field)
-			adapted = append(adapted, initialMutation(field, record.ID{}, pair.Value))
+			adapted = append(adapted, InitialMutation(field, record.ID{}, pair.Value))
 		}
 	}
 	return adapted, kept
@@ -54,12 +54,12 @@ func (d *Desk) keepExisting(
 		if !ok {
 			continue
 		}
-		required, expired := requiredToReach(machine, state.Text(m.Field), m.Value.AsText()), d.expiredReasons(machine, state, &m)
+		required, expired := requiredToReach(machine, state.Text(m.Field), m.Value.AsText()), d.reasonsExpiredBy(machine, state, &m)
 		for _, field := range d.customFieldsDue(state, m.Value.AsText()) {
 			required = append(required, field.Name)
 		}
 		adapted[i].With = slices.DeleteFunc(slices.Clone(m.With), func(pair record.Pair) bool {
-			keep := slices.Contains(required, pair.Field) && isFilled(state, pair.Field) &&
+			keep := slices.Contains(required, pair.Field) && IsFilled(state, pair.Field) &&
 				!slices.Contains(expired, pair.Field) && !slices.Contains(replaced, pair.Field)
 			if keep && !state.Shown(pair.Field).Equal(pair.Value) {
 				kept = append(kept, pair)
@@ -83,9 +83,9 @@ func requiredToReach(machine *workflow.Machine, from, to string) []string {
 	return required
 }
 
-// expiredReasons returns the names of the fields that explain a status, such as the reason for a hold, and become outdated because the
+// reasonsExpiredBy returns the names of the fields that explain a status, such as the reason for a hold, and become outdated because the
 // record leaves that status with transition m or with an earlier tentative one.
-func (d *Desk) expiredReasons(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
+func (d *Desk) reasonsExpiredBy(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
 	if state.Shown(m.Field).Equal(m.Value) {
 		return nil
 	}
@@ -116,7 +116,7 @@ func (d *Desk) withoutExpiredReasons(machine *workflow.Machine, state *record.St
 	}
 	cleared := *state
 	cleared.Fields = maps.Clone(state.Fields)
-	for _, field := range d.expiredReasons(machine, state, &record.Mutation{Field: status}) {
+	for _, field := range d.reasonsExpiredBy(machine, state, &record.Mutation{Field: status}) {
 		if state.Origin(field).At < state.Origin(status).At && !slices.Contains(machine.Required("", state.Text(status)), field) {
 			delete(cleared.Fields, field)
 		}

@@ -19,7 +19,7 @@ func configuredWriters(records *RecordCache) (writers []AutomatedWriter) {
 	teams := records.Find(identity.Team, nil)
 	for i := range rules.Automation {
 		rule := &rules.Automation[i]
-		publisher := d.fileWriter(rule.Do.File, rule.Label).Person
+		publisher := d.FileWriter(rule.Do.File, rule.Label).Person
 		writers = append(writers, d.ruleWriter(rule, slices.ContainsFunc(teams, func(team *record.State) bool {
 			return identity.IsConfidential(team) && !identity.IsMember(records.Reader(), publisher, team.ID)
 		})))
@@ -35,7 +35,7 @@ func (d *Desk) ruleWriter(rule *automation.Rule, meetsRestricted bool) Automated
 	var facts []ProtectedFact
 	do := &rule.Do
 	edits := len(do.Fields)+len(do.Tags) > 0 || cmp.Or(do.Status, do.Reply, do.Note) != ""
-	if meetsRestricted && edits && slices.ContainsFunc(rule.Kinds, d.Restrictions().isRestrictable) {
+	if meetsRestricted && edits && slices.ContainsFunc(rule.Kinds, d.IsRestrictable) {
 		facts = append(facts, FactRestrictions)
 	}
 	for _, name := range rule.Kinds {
@@ -43,15 +43,15 @@ func (d *Desk) ruleWriter(rule *automation.Rule, meetsRestricted bool) Automated
 			facts = append(facts, d.factsChangedBy(kind, do)...)
 		}
 	}
-	return d.fileWriter(rule.Do.File, rule.Label, facts...)
+	return d.FileWriter(rule.Do.File, rule.Label, facts...)
 }
 
 func (d *Desk) recurrenceWriter(recurring *automation.Recurring) AutomatedWriter {
-	return d.fileWriter(recurring.File, recurring.Label, d.RulesOf(recurring.Kind).Protects)
+	return d.FileWriter(recurring.File, recurring.Label, d.RulesOf(recurring.Kind).Protects)
 }
 
-// fileWriter returns the writer that a configuration file defines. facts may have empty and repeated values.
-func (d *Desk) fileWriter(file, label string, facts ...ProtectedFact) AutomatedWriter {
+// FileWriter returns the writer that a configuration file defines. facts may have empty and repeated values.
+func (d *Desk) FileWriter(file, label string, facts ...ProtectedFact) AutomatedWriter {
 	slices.Sort(facts)
 	facts = slices.DeleteFunc(slices.Compact(facts), func(fact ProtectedFact) bool { return fact == "" })
 	writer := AutomatedWriter{Key: file, Label: label, File: file, Facts: facts}
@@ -67,7 +67,7 @@ func (d *Desk) factsChangedBy(kind *record.Kind, do *automation.Action) []Protec
 	rules := d.RulesOf(kind.Name)
 	facts := []ProtectedFact{rules.Protects}
 	for name := range do.Fields {
-		if d.Restrictions().isRestrictable(kind.Name) && decidesAudience(kind, name) {
+		if d.IsRestrictable(kind.Name) && decidesAudience(kind, name) {
 			facts = append(facts, FactRestrictions)
 		}
 		if field, _ := kind.Field(name); field.Judged || name == rules.Approval.ImplementerField {
@@ -87,7 +87,7 @@ func guardRestrictedRuns(c *GuardContext) (*record.Reason, error) {
 		state := c.Existing(m.Record)
 		return m.Field != automation.Field && state != nil && !identity.MayRead(c.Reader, c.Author, state)
 	}
-	if !c.IsAutomated || c.IsAdministrator || c.Action != actionAutomate || !slices.ContainsFunc(c.Mutations, isHidden) {
+	if !c.IsAutomated || c.IsAdministrator || c.Action != ActionAutomate || !slices.ContainsFunc(c.Mutations, isHidden) {
 		return nil, nil
 	}
 	return Forbidden(i18n.T("desk.ruleOnRestricted", "Only a member of its team can edit a restricted record.")), nil
@@ -95,7 +95,7 @@ func guardRestrictedRuns(c *GuardContext) (*record.Reason, error) {
 
 // checkPublisher returns the error for the draft of a rule or recurrence that goes beyond what its publisher may do.
 func (d *Desk) checkPublisher(r record.Reader, draft record.Draft) error {
-	reason, err := d.protectFacts(r, draft)
+	reason, err := d.ProtectFacts(r, draft)
 	if reason == nil || err != nil {
 		return err
 	}

@@ -30,9 +30,9 @@ const ReasonMoved fault.Code = "moved"
 // SiteCodePattern matches every well-formed site code. The codes of new sites follow a stricter pattern.
 var SiteCodePattern = regexp.MustCompile(`^[A-Za-z0-9_-]{1,32}$`)
 
-// refuseEditOfMoved refuses a person's edit of a record that was moved to another site, unless isAllowedAfterMove accepts its
+// RefuseEditOfMoved refuses a person's edit of a record that was moved to another site, unless IsAllowedAfterMove accepts its
 // mutations.
-func (d *Desk) refuseEditOfMoved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+func (d *Desk) RefuseEditOfMoved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return nil, nil
 	}
@@ -42,7 +42,7 @@ func (d *Desk) refuseEditOfMoved(r record.Reader, author record.ID, mutations []
 		if m.Op == record.OpCreate {
 			checked[m.Record] = true
 		}
-		if checked[m.Record] || isAllowedAfterMove(m) {
+		if checked[m.Record] || IsAllowedAfterMove(m) {
 			continue
 		}
 		checked[m.Record] = true
@@ -82,12 +82,12 @@ func movedRefusal(site, number string) *record.Reason {
 	return reason
 }
 
-// isAllowedAfterMove reports whether a mutation may be applied to the record that a move left behind: it adds an entry that is copied
+// IsAllowedAfterMove reports whether a mutation may be applied to the record that a move left behind: it adds an entry that is copied
 // to the new site, changes no content, or erases content.
-func isAllowedAfterMove(m *record.Mutation) bool {
+func IsAllowedAfterMove(m *record.Mutation) bool {
 	switch m.Op {
 	case record.OpAppend:
-		return slices.Contains(commentLists, m.Field)
+		return slices.Contains(CommentLists, m.Field)
 	case record.OpSettle:
 		return m.Field == ""
 	case record.OpAdd:
@@ -96,12 +96,12 @@ func isAllowedAfterMove(m *record.Mutation) bool {
 	return m.Op.Redacts()
 }
 
-// commentLists are the lists that people append to.
-var commentLists = []string{trait.FieldReplies, trait.FieldNotes, trait.FieldWork, attachment.Field}
+// CommentLists are the lists that people append to.
+var CommentLists = []string{trait.FieldReplies, trait.FieldNotes, trait.FieldWork, attachment.Field}
 
 // protectSystemFields refuses a person's edit of fields that only the system sets, such as SLA breaches and the fields of a site move.
 // It allows a valid move, the reassignment of an approval, and imports that restore records as they were.
-func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.Reason, error) {
+func (d *Desk) protectSystemFields(r record.Reader, e *record.Edit) (*record.Reason, error) {
 	if e.Author == (record.ID{}) {
 		return nil, nil
 	}
@@ -113,8 +113,8 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 			created[m.Record] = true
 		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return sitemove.IsMoveField(p.Field) }):
 			return invalidMoveRefusal(), nil
-		case isReassignment(e.Action, m): // see validateReassignment
-		case slices.Contains(d.desk.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
+		case IsReassignment(e.Action, m): // see validateReassignment
+		case slices.Contains(d.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
 			return record.NewReason(
 				"not_system", i18n.T("desk.breachesBySystem", "SLA breaches are recorded by the sync nodes and cannot be edited."), nil,
 			), nil
@@ -128,7 +128,7 @@ func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.
 		}
 	}
 	for id, isMoved := range moved { // an import may restore a completed move, but not start one
-		if isMoved && valuesOf(id, e.Mutations)[sitemove.FieldMovedAs].AsText() == "" {
+		if isMoved && ValuesOf(id, e.Mutations)[sitemove.FieldMovedAs].AsText() == "" {
 			return invalidMoveRefusal(), nil
 		}
 	}
@@ -145,7 +145,7 @@ func invalidMoveRefusal() *record.Reason {
 
 // validateMove returns why a person's edit may not move a record to another site, or nil. The edit must have ActionMove and consist of that
 // one mutation, the kind must be movable (see IsMovable), and the target must be another site that the edit's device syncs.
-func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutation) (*record.Reason, error) {
+func (d *Desk) validateMove(r record.Reader, e *record.Edit, m *record.Mutation) (*record.Reason, error) {
 	state, err := r.Committed(m.Record)
 	if err != nil || state == nil {
 		return nil, err // the evaluation reports the missing record
@@ -153,7 +153,7 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 	site := sitemove.SiteIn(m.Value)
 	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo ||
 		!m.Value.Equal(sitemove.MovedToValue(site)) ||
-		!IsMovable(d.desk.Kinds(), state.Kind) {
+		!IsMovable(d.Kinds(), state.Kind) {
 		return invalidMoveRefusal(), nil
 	}
 	if site == state.Space.Site() || !SiteCodePattern.MatchString(site) {
@@ -174,7 +174,7 @@ func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutati
 }
 
 // deviceServesSite reports whether a device syncs a site: one of its own or, for a node, any site of the organisation.
-func (d *Decider) deviceServesSite(r record.Reader, id record.DeviceID, site string) (bool, error) {
+func (d *Desk) deviceServesSite(r record.Reader, id record.DeviceID, site string) (bool, error) {
 	device, err := r.Committed(identity.DeviceRecord(id))
 	if err != nil {
 		return false, err
@@ -200,8 +200,8 @@ func keepsMovedRecord(d *Desk, kind string, target *record.State) bool {
 	return d.RulesOf(kind).Repeat != nil && sitemove.MovedTo(target) != ""
 }
 
-// isArrival reports whether an edit creates a moved record at its new site.
-func isArrival(e *record.Edit) bool { return e.Action == ActionArrive && e.Author == (record.ID{}) }
+// IsArrival reports whether an edit creates a moved record at its new site.
+func IsArrival(e *record.Edit) bool { return e.Action == ActionArrive && e.Author == (record.ID{}) }
 
 // ArrivalOrigin returns the old and the new id of a record that arrives from another site. Both are zero for any other edit.
 func ArrivalOrigin(e *record.Edit) (from, id record.ID) {
@@ -218,22 +218,10 @@ func WasMovedTo(old *record.State, space record.Space) bool {
 	return old != nil && sitemove.MovedTo(old) != "" && space.Site() == sitemove.MovedTo(old)
 }
 
-// arrivesBeforeMove reports whether a record's arrival is up for decision while the edit that moved it is still tentative. That happens
-// after a recovery, when the cluster decides both again.
-func (d *Decider) arrivesBeforeMove(r record.Reader, e *record.Edit) (bool, error) {
-	from, _ := ArrivalOrigin(e)
-	old, err := r.Committed(from)
-	if err != nil || WasMovedTo(old, e.Space) {
-		return false, err
-	}
-	view, err := d.desk.store.View(from)
-	return WasMovedTo(view, e.Space), err
-}
-
 // refuseArrivalWithoutMove refuses the arrival of a record whose move is not committed, because a recovery lost it or another move won.
 // The edits of people at the new site must not keep waiting for it.
 func refuseArrivalWithoutMove(r record.Reader, e *record.Edit) (*record.Reason, error) {
-	if !isArrival(e) {
+	if !IsArrival(e) {
 		return nil, nil
 	}
 	from, _ := ArrivalOrigin(e)

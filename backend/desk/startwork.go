@@ -34,7 +34,7 @@ func (d *Desk) StartWork(ctx context.Context, actor Actor, id record.ID, options
 	}
 	drafts := []record.Draft{*start}
 	if options.Claims {
-		drafts = d.withClaimOnStart(state, drafts, actor.Person)
+		drafts = d.WithClaimOnStart(state, drafts, actor.Person)
 	}
 	if _, err := d.store.Append(ctx, drafts...); err != nil {
 		return nil, err
@@ -55,7 +55,7 @@ func (d *Desk) CanAccept(state *record.State, person record.ID) (bool, error) {
 // answers it. That edit has the same author, so a system edit that is made in a person's name is followed by another one.
 func (d *Desk) WithStartOfWork(state *record.State, drafts []record.Draft) ([]record.Draft, error) {
 	cause := &drafts[0]
-	at := slices.IndexFunc(cause.Mutations, func(m record.Mutation) bool { return m.Record == state.ID && assignsOrAnswers(&m) })
+	at := slices.IndexFunc(cause.Mutations, func(m record.Mutation) bool { return m.Record == state.ID && AssignsOrAnswers(&m) })
 	if at < 0 || cause.Action == ActionUndo {
 		return drafts, nil
 	}
@@ -66,7 +66,7 @@ func (d *Desk) WithStartOfWork(state *record.State, drafts []record.Draft) ([]re
 	person := edit.By(&cause.Mutations[at])
 	after := record.Fold(state.ID, state, []*record.Edit{edit})
 	takesOrAnswers := slices.ContainsFunc(cause.Mutations, func(m record.Mutation) bool {
-		return m.Record == state.ID && assignsOrAnswers(&m) && (m.Field != trait.FieldAssignee || m.Value.AsRef() == person)
+		return m.Record == state.ID && AssignsOrAnswers(&m) && (m.Field != trait.FieldAssignee || m.Value.AsRef() == person)
 	})
 	start, err := d.startDraft(state, after, person, !takesOrAnswers)
 	if start == nil {
@@ -78,8 +78,8 @@ func (d *Desk) WithStartOfWork(state *record.State, drafts []record.Draft) ([]re
 	return append(drafts, *start), nil
 }
 
-// assignsOrAnswers reports whether a mutation gives a record an assignee, or adds a reply that counts as a response.
-func assignsOrAnswers(m *record.Mutation) bool {
+// AssignsOrAnswers reports whether a mutation gives a record an assignee, or adds a reply that counts as a response.
+func AssignsOrAnswers(m *record.Mutation) bool {
 	if m.Op == record.OpAppend && m.Field == trait.FieldReplies {
 		entry := m.Value.AsNamed()
 		return len(entry[trait.ItemText]) > 0 && !entry[trait.ItemExternal].AsFlag()
@@ -97,7 +97,7 @@ func (d *Desk) startDraft(state, after *record.State, person record.ID, onlyAssi
 	offered, err := d.OfferedTransitions(after, trait.FieldStatus, person)
 	status := startStatus(machine, offered, onlyAssigned)
 	if status == "" && !onlyAssigned {
-		status = approvalRequestStatus(d.Approvals().DirectApprovalOf(after), offered)
+		status = approvalRequestStatus(d.DirectApprovalOf(after), offered)
 	}
 	if err != nil || status == "" {
 		return nil, err
@@ -105,7 +105,7 @@ func (d *Desk) startDraft(state, after *record.State, person record.ID, onlyAssi
 	start := &record.Draft{
 		Space: state.Space, Author: person, Action: ActionStartWork, Mutations: []record.Mutation{TransitionTo(state, status)},
 	}
-	if err := d.Approvals().bindToSubjectVersion(state, &start.Mutations[0]); err != nil {
+	if err := d.bindToSubjectVersion(state, &start.Mutations[0]); err != nil {
 		return nil, err
 	}
 	if refusal := d.CheckLocally("desk.StartWork", *start); refusal != nil {
@@ -122,7 +122,7 @@ func startStatus(machine *workflow.Machine, offered []OfferedTransition, onlyAss
 		if !isImmediate(step) || machine.Phase(step.To) != workflow.Open {
 			continue
 		}
-		if slices.Contains(machine.Required("", step.To), trait.FieldAssignee) || !onlyAssigned && isWorkingStatus(machine, step.To) {
+		if slices.Contains(machine.Required("", step.To), trait.FieldAssignee) || !onlyAssigned && IsWorkingStatus(machine, step.To) {
 			return step.To
 		}
 	}

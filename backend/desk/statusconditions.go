@@ -31,7 +31,7 @@ type StatusCondition struct {
 // Mark is a KindRules.Complete that notes that the author of a status saw the condition hold. Imports and earlier releases never promised
 // that, so their statuses stand.
 func (s StatusCondition) Mark(d *Desk, state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
-	to := valuesOf(state.ID, mutations)[trait.FieldStatus].AsText()
+	to := ValuesOf(state.ID, mutations)[trait.FieldStatus].AsText()
 	if action != ActionImport && slices.Contains(s.Statuses, to) && !hasMetCondition(state) && s.Holds(d.Records(), state) {
 		mutations = append(mutations, state.SetMutation(trait.FieldConditionMet, record.Flag(true)))
 	}

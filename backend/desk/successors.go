@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// successorsMax bounds the length of a chain of successors that is followed.
-const successorsMax = 32
+// SuccessorsMax bounds the length of a chain of successors that is followed.
+const SuccessorsMax = 32
 
 var unfitSuccessor = i18n.T(
 	"retirement.unfitSuccessor", "The successor must be another active record of the same type. Choose a different one.",
@@ -23,7 +23,7 @@ var StillInUse = i18n.T(
 	"retirement.notRetired", "This record is still active. Choose its successor when you archive, deactivate or retire it.",
 )
 
-// successionModule returns the rules by which successors are chosen and take over.
+// successionModule returns the rules by which successors are chosen and take over, and texts follow a rename.
 func successionModule() Module {
 	return Module{
 		Guards:  []Guard{{Stage: ProtectedFacts, Check: guardSuccessor}},
@@ -32,10 +32,13 @@ func successionModule() Module {
 			{MayHaveWork: refersToRetired, Propose: proposeReassignment},
 			{MayHaveWork: mayNeedRevival, Propose: proposeRevivals},
 			{MayHaveWork: mayBeReplacedOrReplace, Propose: proposeReplacements},
+			{MayHaveWork: hasOutdatedName, Propose: proposeCurrentNames},
 		},
 		Actions: map[string]SystemAction{
-			ActionSucceed: {IsObsolete: isReassignmentObsolete},
-			actionReplace: {IsObsolete: isReplacingObsolete, SkipsWorkflow: true},
+			ActionSucceed:      {IsObsolete: isReassignmentObsolete},
+			ActionFollowMerge:  {IsObsolete: isReassignmentObsolete},
+			ActionFollowRename: {IsObsolete: IsProposalSuperseded},
+			actionReplace:      {IsObsolete: isReplacingObsolete, SkipsWorkflow: true},
 		},
 	}
 }
@@ -87,7 +90,7 @@ func (c *RecordCache) Successor(id record.ID, scope succession.Scope) record.ID 
 
 // follow returns the end of the chain of successors that starts at a record, as far as accept agrees.
 func (c *RecordCache) follow(id record.ID, accept func(succession.Choice) bool) record.ID {
-	for range successorsMax {
+	for range SuccessorsMax {
 		choice, chosen := succession.Of(c.Get(id))
 		if !chosen || !accept(choice) {
 			break
@@ -113,7 +116,7 @@ func guardSuccessor(c *GuardContext) (*record.Reason, error) {
 		}
 		next := choice.To
 		for n := 0; c.Existing(next) != nil; n++ {
-			if next == m.Record || n == successorsMax || c.KindOf(next) != c.KindOf(m.Record) {
+			if next == m.Record || n == SuccessorsMax || c.KindOf(next) != c.KindOf(m.Record) {
 				return Invalid(unfitSuccessor), nil
 			}
 			next = succession.Read(c.Existing(next).Shown(succession.Field)).To

@@ -5,7 +5,6 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
 
@@ -13,18 +12,13 @@ import (
 func (d *Desk) SyncsAllSites() bool { return d.sites() == nil }
 
 // SyncsSite reports whether this device sends and receives the records of a site. The empty code stands for the organisation.
-func (d *Desk) SyncsSite(code string) bool { return d.sites.include(code) }
-
-// syncedSites is Config.Sites.
-type syncedSites func() []string
-
-func (s syncedSites) include(code string) bool {
-	sites := s()
+func (d *Desk) SyncsSite(code string) bool {
+	sites := d.sites()
 	return code == "" || sites == nil || slices.Contains(sites, code)
 }
 
-// checkSitesAreSynced fails with fault.Forbidden if a draft is for a site that this device does not sync. No session would carry it.
-func checkSitesAreSynced(d *Desk, drafts []record.Draft) error {
+// CheckSitesAreSynced fails with fault.Forbidden if a draft is for a site that this device does not sync. No session would carry it.
+func CheckSitesAreSynced(d *Desk, drafts []record.Draft) error {
 	for i := range drafts {
 		if code := drafts[i].Space.Site(); !d.SyncsSite(code) {
 			return fault.New(fault.Forbidden, "desk.Route", i18n.T(
@@ -37,25 +31,5 @@ func checkSitesAreSynced(d *Desk, drafts []record.Draft) error {
 	return nil
 }
 
-// refuseEditFromOtherSite returns the reason to park an edit that a device has sent to a site that it is not assigned to, or nil.
-// Such a device may add comments, and create and edit records of its own.
-func refuseEditFromOtherSite(r record.Reader, sender record.DeviceID, draft *record.Draft) (*record.Reason, error) {
-	device, err := r.Committed(identity.DeviceRecord(sender))
-	if err != nil || identity.SyncsSite(device, draft.Space.Site()) {
-		return nil, err
-	}
-	for i := range draft.Mutations {
-		m := &draft.Mutations[i]
-		state, err := r.Committed(m.Record)
-		if err != nil {
-			return nil, err
-		}
-		addsComment := m.Op == record.OpAppend && slices.Contains(commentLists, m.Field)
-		if state != nil && state.Created.Edit.Device != sender && !addsComment {
-			return record.NewReason("not_your_site", i18n.T(
-				"desk.editFromOtherSite", "This edit comes from a device that no longer syncs the site. Review it before you apply it.",
-			), nil), nil
-		}
-	}
-	return nil, nil
-}
+// HomeSite returns the code of the first site that this device syncs. It must not be a node.
+func (d *Desk) HomeSite() string { return d.sites()[0] }

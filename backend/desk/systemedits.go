@@ -36,7 +36,7 @@ func HasAllEntries(state *record.State, mutations []record.Mutation) bool {
 	return !slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Op != record.OpAppend || !existing[m.Item] })
 }
 
-// Actions of the system edits that two nodes may both propose. isSuperseded recognises the second one.
+// Actions of the system edits that two nodes may both propose. IsSuperseded recognises the second one.
 const (
 	ActionMail      = "mail"
 	ActionPortal    = "portal"
@@ -49,10 +49,10 @@ const (
 	ActionPage      = "call_out"
 )
 
-// isSuperseded reports whether a system edit is no longer needed. If its first mutation creates a record, appends an entry or is a
+// IsSuperseded reports whether a system edit is no longer needed. If its first mutation creates a record, appends an entry or is a
 // transition, that alone decides: the record or entry exists, or the record has left the starting state. Any other edit is superseded if a
 // field that it sets has changed since it was proposed.
-func isSuperseded(state *record.State, e *record.Edit) bool {
+func IsSuperseded(state *record.State, e *record.Edit) bool {
 	switch first := &e.Mutations[0]; {
 	case state == nil:
 		return false

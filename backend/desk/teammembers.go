@@ -9,6 +9,31 @@ import (
 	"holdfast/backend/engine/succession"
 )
 
+// withDirectoryOrigin extends the mutations that replace a team's member, so that a membership which only a directory gave remains the
+// directory's. It returns none if the new member has no directory account, because no sync could withdraw it then.
+func withDirectoryOrigin(team, from, to *record.State, mutations []record.Mutation) []record.Mutation {
+	if synced, manual := identity.TeamGrant(team.ID).Origins(from, team); len(synced) == 0 || len(manual) > 0 {
+		return mutations
+	}
+	if to.Text(identity.FieldDirectoryID) == "" {
+		return nil
+	}
+	return WithGrantMarkers(team, mutations)
+}
+
+// WithGrantMarkers repeats additions and removals of a team's members in its directory grants.
+func WithGrantMarkers(team *record.State, mutations []record.Mutation) []record.Mutation {
+	for _, m := range mutations {
+		_, _, _, marker := identity.TeamGrant(team.ID).Storage(&record.State{ID: m.Value.AsRef()}, team)
+		if m.Op == record.OpAdd {
+			mutations = append(mutations, Addition(team, identity.FieldDirectoryGrants, marker))
+		} else if HasElement(team, identity.FieldDirectoryGrants, marker) {
+			mutations = append(mutations, Removal(team, identity.FieldDirectoryGrants, marker))
+		}
+	}
+	return mutations
+}
+
 // MembersOf returns everybody who belongs to a team, including inactive people: those whom it lists, followed by the others whose primary
 // team it is.
 func (c *RecordCache) MembersOf(id record.ID) []record.ID {
@@ -100,8 +125,8 @@ func withTeamMirror(d *Desk, state *record.State, draft record.Draft) ([]record.
 	return drafts, mirror.before.Err()
 }
 
-// withoutTeamMirror returns a copy of an edit without the mutations that withTeamMirror has added, so that a retry derives them again.
-func withoutTeamMirror(e *record.Edit) *record.Edit {
+// WithoutTeamMirror returns a copy of an edit without the mutations that withTeamMirror has added, so that a retry derives them again.
+func WithoutTeamMirror(e *record.Edit) *record.Edit {
 	plain := *e
 	plain.Mutations = slices.DeleteFunc(slices.Clone(e.Mutations), func(m record.Mutation) bool {
 		return m.Record != e.Mutations[0].Record && !e.Creates(m.Record) &&

@@ -15,11 +15,11 @@ import (
 // fields, the author's roles, and that the subject of an approval is unchanged. Imports, arrivals from another site and system actions that
 // skip the workflow are exempt. It also accepts the undo of one's own transition, and an assignment or intermediate transition to the state
 // that the record is already in.
-func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
-	if e.Action == ActionImport || isArrival(e) || e.Author == (record.ID{}) && d.desk.hooks.actions[e.Action].SkipsWorkflow {
+func (d *Desk) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
+	if e.Action == ActionImport || IsArrival(e) || e.Author == (record.ID{}) && d.hooks.actions[e.Action].SkipsWorkflow {
 		return nil
 	}
-	machine, ok := d.desk.WorkflowOf(s)
+	machine, ok := d.WorkflowOf(s)
 	if !ok {
 		return nil
 	}
@@ -33,9 +33,9 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if current == to && to == assignedState(machine) {
 		return nil // an assignment that the author had not seen has already moved it there
 	}
-	rules := d.desk.statusRules(s)
+	rules := d.StatusRules(s)
 	if current != to && machine.Allowed(current, to) != nil && e.Author != (record.ID{}) &&
-		machine.Allowed(m.From, to) == nil && rules.leadsTo(m.From, current, rules.isStart) {
+		machine.Allowed(m.From, to) == nil && rules.LeadsTo(m.From, current, rules.IsStart) {
 		current = m.From // a start that the author had not seen does not prevent their decision
 	}
 	if current == to && isIntermediateTransition(e, m) {
@@ -44,27 +44,27 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	isUndo := undoesOwnTransition(machine, s, e, m)
 	if err := machine.Allowed(current, to); err != nil && !isUndo {
 		isChosen := e.Author != (record.ID{}) && e.Action != ActionUndo
-		if !isChosen || current == to || !rules.leadsTo(m.From, current, rules.isStart) ||
-			!d.desk.outlastsRemoval(s, m.From, to) {
-			return staleTransitionRefusal(machine.Label(current), machine.Label(to))
+		if !isChosen || current == to || !rules.LeadsTo(m.From, current, rules.IsStart) ||
+			!d.outlastsRemoval(s, m.From, to) {
+			return StaleTransitionRefusal(machine.Label(current), machine.Label(to))
 		}
 		current = m.From
 	}
-	if missing := d.desk.MissingFields(machine, s, m, current, isUndo); len(missing) > 0 &&
-		!d.desk.wasCompleteEarlier(s, m, current) {
+	if missing := d.MissingFields(machine, s, m, current, isUndo); len(missing) > 0 &&
+		!d.wasCompleteEarlier(s, m, current) {
 		return record.NewReason(
 			"field_missing",
 			i18n.T(
 				"desk.statusRequires", "The status “{{.status}}” requires: {{.fields}}.", "status", i18n.Term(machine.Label(to)), "fields",
-				d.desk.fieldLabels(s.Kind, missing),
+				d.fieldLabels(s.Kind, missing),
 			),
 			nil,
 		)
 	}
-	if reason := d.checkTransitionRoles(r, machine, e, current, to); reason != nil {
+	if reason := d.CheckTransitionRoles(r, machine, e, current, to); reason != nil {
 		return reason
 	}
-	return d.desk.Approvals().checkSubjectUnchanged(machine, s, e.ID, m)
+	return d.checkSubjectUnchanged(machine, s, e.ID, m)
 }
 
 // undoesOwnTransition reports whether a person undoes their own transition, and nobody has taken another one since. Closed records stay
@@ -83,16 +83,16 @@ func undoesOwnTransition(machine *workflow.Machine, s *record.State, e *record.E
 // cause. An undo back to that state then requires none either. Calling a transition an undo is still no way to resolve a record without
 // a resolution.
 func (d *Desk) mayHaveLackedFields(machine *workflow.Machine, s *record.State, state string) bool {
-	imported := wasImported(s)
+	imported := WasImported(s)
 	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
 		return imported || d.RulesOf(s.Kind).IsTicket || state == machine.Initial()
 	}
-	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || isFilled(s, trait.FieldResolvedAt))
+	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || IsFilled(s, trait.FieldResolvedAt))
 }
 
-// staleTransitionRefusal returns the refusal of a transition that no longer applies, because others have changed the state. current and
+// StaleTransitionRefusal returns the refusal of a transition that no longer applies, because others have changed the state. current and
 // wanted are the labels of the record's state and of the transition's target.
-func staleTransitionRefusal(current, wanted string) *record.Reason {
+func StaleTransitionRefusal(current, wanted string) *record.Reason {
 	message := i18n.T(
 		"desk.staleTransition", "The status is now “{{.current}}”, so it cannot be changed to “{{.wanted}}”.", "current",
 		i18n.Term(current), "wanted", i18n.Term(wanted),
@@ -124,12 +124,12 @@ func ParkedMessage(e *record.Edit, reason *record.Reason, label func(transition 
 	if chosen == nil {
 		return message
 	}
-	return staleTransitionRefusal(message.Argument("current").String(), label(chosen)).Message()
+	return StaleTransitionRefusal(message.Argument("current").String(), label(chosen)).Message()
 }
 
-// checkTransitionRoles refuses a transition that is restricted to roles which the author does not have. The system may take every
+// CheckTransitionRoles refuses a transition that is restricted to roles which the author does not have. The system may take every
 // transition.
-func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machine, e *record.Edit, from, to string) *record.Reason {
+func (d *Desk) CheckTransitionRoles(r record.Reader, machine *workflow.Machine, e *record.Edit, from, to string) *record.Reason {
 	if e.Author == (record.ID{}) {
 		return nil
 	}
@@ -139,7 +139,7 @@ func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machin
 			"unreadable", i18n.T("desk.permissionsUnreadable", "The permissions could not be read. Try the edit again."), nil,
 		)
 	}
-	if err := machine.CheckRoles(from, to, roles, d.desk.Rulebook().Policy.RoleLabel); err != nil {
+	if err := machine.CheckRoles(from, to, roles, d.Rulebook().Policy.RoleLabel); err != nil {
 		return record.NewReason(fault.CodeOf(err), fault.MessageOf(err), nil)
 	}
 	return nil
@@ -187,7 +187,7 @@ func (d *Desk) MissingFields(machine *workflow.Machine, s *record.State, m *reco
 		provided[pair.Field] = len(pair.Value) > 0
 	}
 	missing := machine.Missing(current, m.Value.AsText(), func(field string) bool {
-		return provided[field] || isFilled(s, field)
+		return provided[field] || IsFilled(s, field)
 	})
 	if rules := d.RulesOf(s.Kind); rules.Required != nil {
 		for _, field := range rules.Required(m.Value.AsText(), ValuesAfter(s, m.With)) {
@@ -223,7 +223,7 @@ func (d *Desk) TransitionProblem(state *record.State, mutations []record.Mutatio
 		m.With = slices.Concat(before, m.With)
 		before = m.With
 		if missing := d.MissingFields(machine, state, &m, current, isUndo); len(missing) > 0 &&
-			(d.clientActedAt.IsZero() || !d.wasCompleteEarlier(state, &m, current)) {
+			(!d.IsClientAction() || !d.wasCompleteEarlier(state, &m, current)) {
 			return missingFieldsFault(machine.Label(to), missing, d.fieldLabels(state.Kind, missing))
 		}
 		if isUndo {

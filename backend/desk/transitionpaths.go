@@ -36,9 +36,9 @@ func (d *Desk) withIntermediateTransitions(state *record.State, mutations []reco
 	return all
 }
 
-// withoutIntermediateTransitions returns the mutations of an edit with each path of transitions reduced to its last one, which takes over
+// WithoutIntermediateTransitions returns the mutations of an edit with each path of transitions reduced to its last one, which takes over
 // the fields that the others set.
-func withoutIntermediateTransitions(e *record.Edit) []record.Mutation {
+func WithoutIntermediateTransitions(e *record.Edit) []record.Mutation {
 	var all []record.Mutation
 	var carried []record.Pair
 	for i := range e.Mutations {
@@ -71,7 +71,7 @@ func (d *Desk) checkTransitionsAllowed(state *record.State, mutations []record.M
 		if now[m.Field] = to; current == "" || current == to {
 			continue
 		}
-		if err := machine.Allowed(current, to); err != nil && (d.clientActedAt.IsZero() || !d.wasAllowedEarlier(state, current, to)) {
+		if err := machine.Allowed(current, to); err != nil && (!d.IsClientAction() || !d.wasAllowedEarlier(state, current, to)) {
 			return err
 		}
 	}
@@ -134,7 +134,7 @@ func missingOnPath(kind *record.Kind, machine *workflow.Machine, state *record.S
 		for _, name := range machine.Required(step.From, step.To) {
 			definition, known := kind.Field(name)
 			named := func(other record.Definition) bool { return other.Name == name }
-			if known && !isFilled(state, name) && !slices.ContainsFunc(required, named) {
+			if known && !IsFilled(state, name) && !slices.ContainsFunc(required, named) {
 				required = append(required, definition)
 			}
 		}
@@ -155,7 +155,7 @@ func isIntermediateTransition(e *record.Edit, m *record.Mutation) bool {
 	return false
 }
 
-// isFilled reports whether a record has a value in a field, or in the field that may substitute for it.
-func isFilled(state *record.State, field string) bool {
+// IsFilled reports whether a record has a value in a field, or in the field that may substitute for it.
+func IsFilled(state *record.State, field string) bool {
 	return len(state.Shown(field)) > 0 || len(state.Fields[field].Elements) > 0 || len(state.Shown(trait.SubstituteField(field))) > 0
 }

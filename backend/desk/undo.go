@@ -54,7 +54,7 @@ func (d *Desk) UndoIntent(
 		before[trait.FieldPriority] = priority
 		order = append(order, trait.FieldPriority)
 	}
-	mutations = append(mutations, retractComments(state, edit)...)
+	mutations = append(mutations, RetractComments(state, edit)...)
 	var with []record.Pair
 	step := -1
 	for _, name := range order {
@@ -63,7 +63,7 @@ func (d *Desk) UndoIntent(
 			return Intent{}, name, nil
 		}
 		field, _ := kind.Field(name)
-		m := initialMutation(field, id, before[name])
+		m := InitialMutation(field, id, before[name])
 		if m.Op == record.OpTransition {
 			m.From, step = state.Shown(name).AsText(), len(mutations)
 		} else if len(before[name]) > 0 && m.Op == record.OpSet {
@@ -95,8 +95,8 @@ func priorityBefore(state *record.State, edit record.EditID, rows []record.Chang
 	return priority, reason
 }
 
-// retractComments returns the mutations that retract an edit's replies and notes. They stay readable, marked as retracted.
-func retractComments(state *record.State, edit record.EditID) []record.Mutation {
+// RetractComments returns the mutations that retract an edit's replies and notes. They stay readable, marked as retracted.
+func RetractComments(state *record.State, edit record.EditID) []record.Mutation {
 	var mutations []record.Mutation
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		for _, item := range state.Fields[field].Items {
@@ -106,28 +106,4 @@ func retractComments(state *record.State, edit record.EditID) []record.Mutation 
 		}
 	}
 	return mutations
-}
-
-// WithdrawDrafts returns the drafts that undo parked edits: they dismiss them, and retract the notes in which their texts were kept.
-func (d *Desk) WithdrawDrafts(actor Actor, parked []*record.Edit) ([]record.Draft, error) {
-	drafts, err := d.DismissDrafts(actor, parked)
-	if err != nil {
-		return nil, err
-	}
-	for _, edit := range parked {
-		state, err := d.store.View(edit.Mutations[0].Record)
-		if err != nil {
-			return nil, err
-		}
-		if state == nil {
-			continue
-		}
-		// This is refused if there are no notes, or if the author may no longer write any. The edit is withdrawn all the same.
-		retractions, _ := d.EditDrafts(actor, Intent{Record: state.ID, Action: ActionUndo, Mutations: retractComments(state, edit.ID)})
-		for _, draft := range retractions {
-			draft.IsEffect = true
-			drafts = append(drafts, draft)
-		}
-	}
-	return drafts, nil
 }

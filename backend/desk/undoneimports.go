@@ -48,15 +48,15 @@ func (c *RecordCache) ImportUndoneAt(id record.ID, row *record.Change) clock.Sta
 // conflict about that. Nobody needs to decide it, because the undo would have kept the record.
 func (c *RecordCache) conflictsWithUndo(state *record.State) bool {
 	archivals := state.Fields[record.FieldArchived]
-	return isInConflict(state, record.FieldArchived) && !slices.ContainsFunc(archivals.Conflicts(), func(held record.Held) bool {
+	return IsInConflict(state, record.FieldArchived) && !slices.ContainsFunc(archivals.Conflicts(), func(held record.Held) bool {
 		return !isUndoOfCreation(state, held.Origin) && !slices.ContainsFunc(c.repeatedCreations(state), func(creation *record.Edit) bool {
 			return creation.ID.Device == held.Edit.Device && held.On > creation.Time
 		})
 	})
 }
 
-// returnsWhenUsed reports whether a record is archived only because the undo of its import knew of no use.
-func returnsWhenUsed(state *record.State) bool {
+// ReturnsWhenUsed reports whether a record is archived only because the undo of its import knew of no use.
+func ReturnsWhenUsed(state *record.State) bool {
 	return IsUndoneImport(state) && len(state.Shown(succession.Field)) == 0 && !state.IsPlaceholder() && !state.IsInTransit()
 }
 
@@ -108,8 +108,8 @@ func (d *Desk) revivalCandidates(state *record.State) []record.ID {
 			linked := LinkedIn(state.Text(field.Name))
 			ids = append(ids, slices.DeleteFunc(linked, func(id record.ID) bool { return !tables.IsRetired(id) })...)
 		case field.IsReference() && field.Meaning == record.Binding:
-			for _, value := range valuesIn(state, field.Name) {
-				if id := targetOf(field, value); tables.IsRetired(id) {
+			for _, value := range ValuesIn(state, field.Name) {
+				if id := TargetOf(field, value); tables.IsRetired(id) {
 					ids = append(ids, id)
 				}
 			}
@@ -119,7 +119,7 @@ func (d *Desk) revivalCandidates(state *record.State) []record.ID {
 }
 
 func mayNeedRevival(d *Desk, state *record.State) bool {
-	return returnsWhenUsed(state) || isInConflict(state, record.FieldArchived) || len(d.revivalCandidates(state)) > 0
+	return ReturnsWhenUsed(state) || IsInConflict(state, record.FieldArchived) || len(d.revivalCandidates(state)) > 0
 }
 
 // proposeRevivals restores the records of undone imports that turn out to be edited, in use or imported by somebody else too. It looks
@@ -128,19 +128,19 @@ func mayNeedRevival(d *Desk, state *record.State) bool {
 func proposeRevivals(c *JobContext) (drafts []record.Draft, err error) {
 	d, records := c.Desk, c.Desk.RecordsFrom(c.Reader)
 	propose := func(target *record.State) {
-		drafts = append(drafts, SystemDraft(target.Space, ActionSucceed, restoration(target)))
+		drafts = append(drafts, SystemDraft(target.Space, ActionSucceed, Restoration(target)))
 	}
 	restore := func(target *record.State) {
 		// Anybody can refer to a record, so the guards judge this as the edit of an unknown person without roles.
 		refusal, err := d.guard(ProtectedFacts, GuardContext{
-			Reader: c.Reader, Records: records, Author: uuid.Max, Action: ActionSucceed, Mutations: restoration(target),
+			Reader: c.Reader, Records: records, Author: uuid.Max, Action: ActionSucceed, Mutations: Restoration(target),
 		})
 		if records.Fail(err); refusal == nil {
 			propose(target)
 		}
 	}
 	for _, id := range d.revivalCandidates(c.State) {
-		if target := records.Get(id); returnsWhenUsed(target) && d.needsUndone(c.State, target) {
+		if target := records.Get(id); ReturnsWhenUsed(target) && d.needsUndone(c.State, target) {
 			restore(target)
 		}
 	}
@@ -150,7 +150,7 @@ func proposeRevivals(c *JobContext) (drafts []record.Draft, err error) {
 	switch {
 	case records.conflictsWithUndo(c.State) && len(records.replacing(c.State)) == 0:
 		restore(c.State)
-	case !returnsWhenUsed(c.State):
+	case !ReturnsWhenUsed(c.State):
 	case records.isImportedByOthers(c.State):
 		propose(c.State)
 	case slices.ContainsFunc(d.UsesOfImported(c.State), isNeeded):
@@ -159,7 +159,7 @@ func proposeRevivals(c *JobContext) (drafts []record.Draft, err error) {
 	return drafts, records.Err()
 }
 
-func restoration(state *record.State) []record.Mutation {
+func Restoration(state *record.State) []record.Mutation {
 	return []record.Mutation{{Op: record.OpRestore, Record: state.ID, Seen: state.SeenAll()}}
 }
 
@@ -174,7 +174,7 @@ func (d *Desk) needsUndone(holder, target *record.State) bool {
 		d.isOutsider(holder.Created.Author, holder)
 	kind, known := d.Kinds().Kind(holder.Kind)
 	return known && slices.ContainsFunc(kind.Fields, func(field record.Definition) bool {
-		return slices.ContainsFunc(valuesIn(holder, field.Name), func(value record.Value) bool {
+		return slices.ContainsFunc(ValuesIn(holder, field.Name), func(value record.Value) bool {
 			return d.meansUndone(holder, &field, value, target) && (isKept || !d.isImportedWith(holder, field.Name, value, target))
 		})
 	})
@@ -189,7 +189,7 @@ func (d *Desk) meansUndone(holder *record.State, field *record.Definition, value
 		title := target.Text(trait.FieldTitle)
 		return reference.Key(value.AsText()) == reference.Key(title) && len(d.Tables().For(categoryName).FindByTitle(title)) == 0
 	}
-	return field.CanReferTo(target.Kind) && d.means(holder, field, value, target)
+	return field.CanReferTo(target.Kind) && d.Means(holder, field, value, target)
 }
 
 // isImportedWith reports whether only imports on the device that imported target have put a value into a field of holder.

@@ -53,7 +53,7 @@ func (d *Desk) findReferrers(table *query.Table, use *Use, target *record.State,
 	q := query.Referral{Kind: use.Kind.Name, Field: use.Field.Name, Key: key}
 	isReturn := q.Field == succession.FieldReturnedFrom
 	if use.Field.Type == record.TypeText {
-		_, q.Site = d.nameInTexts(target)
+		_, q.Site = d.NameInTexts(target)
 		q.Matches = textsNaming(d, table, q, target)
 	}
 	site := q.Site
@@ -90,8 +90,8 @@ func (d *Desk) findReferrers(table *query.Table, use *Use, target *record.State,
 	}
 }
 
-// nameInTexts returns the name by which a text field refers to a record, and the site in which it does so, or "" for all sites.
-func (d *Desk) nameInTexts(target *record.State) (name, site string) {
+// NameInTexts returns the name by which a text field refers to a record, and the site in which it does so, or "" for all sites.
+func (d *Desk) NameInTexts(target *record.State) (name, site string) {
 	kind, known := d.Kinds().Kind(target.Kind)
 	if !known {
 		return "", ""
@@ -122,31 +122,22 @@ func (d *Desk) isHistory(kind *record.Kind, state *record.State, now time.Time) 
 	return slices.Contains(finishedPhases, d.PhaseOf(state))
 }
 
-// targetOf returns the record that a reference or link refers to, or the zero id.
-func targetOf(field *record.Definition, value record.Value) record.ID {
-	if field.Type == record.TypeLink {
-		link, _ := record.LinkIn(value)
-		return link.To
-	}
-	return value.AsRef()
-}
-
 // Repoint returns the mutations that make one field of holder refer to the record to instead of from, or none if it does not refer to from.
 // If to is nil or the holder itself, the reference is removed. It checks no permission.
 func (d *Desk) Repoint(holder *record.State, field *record.Definition, from, to *record.State) (mutations []record.Mutation) {
-	values := valuesIn(holder, field.Name)
+	values := ValuesIn(holder, field.Name)
 	for _, old := range values {
 		isMergeLink := to != nil && to.ID == holder.ID && old.Equal(record.Link{As: link.DuplicatedBy, To: from.ID}.Value())
-		if isMergeLink || !d.means(holder, field, old, from) {
+		if isMergeLink || !d.Means(holder, field, old, from) {
 			continue
 		}
 		var value record.Value
 		switch {
 		case to == nil || to.ID == holder.ID:
 		case field.Type == record.TypeText:
-			value = record.Text(withNameOf(d, old.AsText(), from, to))
+			value = record.Text(WithNameOf(d, old.AsText(), from, to))
 		default:
-			value = retargeted(field, old, to.ID)
+			value = Retargeted(field, old, to.ID)
 		}
 		switch {
 		case value.Equal(old):

@@ -1,14 +1,29 @@
 package desk
 
 import (
+	"slices"
 	"strings"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 )
+
+// IsSimpleTicketCreation reports whether mutations, which must not be empty, only create one ticket and set its ordinary fields.
+func (d *Desk) IsSimpleTicketCreation(mutations []record.Mutation) bool {
+	if mutations[0].Op != record.OpCreate || !d.RulesOf(mutations[0].Kind).IsTicket {
+		return false
+	}
+	kind, known := d.Kinds().Kind(mutations[0].Kind)
+	return known && !slices.ContainsFunc(mutations[1:], func(m record.Mutation) bool {
+		field, known := kind.Field(m.Field)
+		return m.Record != mutations[0].Record || !known || sitemove.IsMoveField(m.Field) || m.Field == record.FieldRestrictedTo ||
+			!slices.Contains(allowedOps[field.Rule], m.Op) || len(m.With) > 0 || m.Field == trait.FieldHeldUntil
+	})
+}
 
 // ReasonMissing is the code of a manual value, such as a priority override, that comes without a reason.
 const ReasonMissing fault.Code = "reason_missing"
@@ -49,7 +64,7 @@ func (d validator) validateEdit(r record.Reader, author record.ID, action string
 			return reason, err
 		}
 		if m.Op.Redacts() {
-			if reason, err := d.validateErasure(r, m); reason != nil || err != nil {
+			if reason, err := d.ValidateErasure(r, m); reason != nil || err != nil {
 				return reason, err
 			}
 		}
@@ -99,7 +114,7 @@ func (d validator) validateNewRecord(kindName string, values map[string]record.V
 	if !known || !hasWorkflow {
 		return nil
 	}
-	if state := workflowField(kind); len(values[state]) == 0 {
+	if state := WorkflowField(kind); len(values[state]) == 0 {
 		return notInitialRefusal(machine)
 	}
 	if missing := d.missingOnCreation(kind, values); len(missing) > 0 {
@@ -180,4 +195,18 @@ func ValuesSetBy(mutations []record.Mutation) map[record.ID]map[string]record.Va
 		}
 	}
 	return all
+}
+
+// validator checks the fields and values of an edit.
+type validator struct {
+	*Desk
+	// acceptsEarlier is set on the leader and for clients' actions. It also accepts the values that an earlier configuration allowed.
+	acceptsEarlier bool
+	// acceptsIncomplete lets a new record lack required custom fields, because its author had no form to enter them.
+	acceptsIncomplete bool
+}
+
+// validator returns the desk's checks of an edit's fields and values.
+func (d *Desk) validator() validator {
+	return validator{Desk: d, acceptsEarlier: d.IsClientAction()}
 }

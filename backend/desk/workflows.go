@@ -18,19 +18,19 @@ func (d *Desk) Workflow(kind string) (*workflow.Machine, bool) {
 // has to be approved also lacks those that go around the approval.
 func (d *Desk) WorkflowOf(state *record.State) (*workflow.Machine, bool) {
 	whole, ok := d.Workflow(state.Kind)
-	if ok && whole.RequiringApproval() != whole && d.Approvals().hasApprovals(state) && d.Approvals().isRequired(whole, state) {
+	if ok && whole.RequiringApproval() != whole && d.HasApprovals(state) && d.IsApprovalRequired(whole, state) {
 		return whole.ForApproval(state.Text), true
 	}
-	return d.wholeWorkflowOf(state)
+	return d.WholeWorkflowOf(state)
 }
 
-// hasOptionalApproval reports whether a record is a request, and machine has a way around its approval.
-func (d *Desk) hasOptionalApproval(machine *workflow.Machine, state *record.State) bool {
-	return machine.RequiringApproval() != machine && d.Approvals().isRequest(state)
+// HasOptionalApproval reports whether a record is a request, and machine has a way around its approval.
+func (d *Desk) HasOptionalApproval(machine *workflow.Machine, state *record.State) bool {
+	return machine.RequiringApproval() != machine && d.IsRequest(state)
 }
 
-// wholeWorkflowOf is WorkflowOf for a record that nobody has to approve.
-func (d *Desk) wholeWorkflowOf(state *record.State) (*workflow.Machine, bool) {
+// WholeWorkflowOf is WorkflowOf for a record that nobody has to approve.
+func (d *Desk) WholeWorkflowOf(state *record.State) (*workflow.Machine, bool) {
 	machine, ok := d.Workflow(state.Kind)
 	if !ok {
 		return nil, false
@@ -56,8 +56,8 @@ func (d *Desk) RequiredOnCreation(kind string) []string {
 	return machine.Required("", machine.Initial())
 }
 
-// workflowField returns the name of the field that holds a kind's workflow state, or "".
-func workflowField(kind *record.Kind) string {
+// WorkflowField returns the name of the field that holds a kind's workflow state, or "".
+func WorkflowField(kind *record.Kind) string {
 	for _, field := range kind.Fields {
 		if field.Rule == record.RuleState {
 			return field.Name

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/record"
 )
 
@@ -28,7 +28,7 @@ func RestrictedKinds() Job {
 
 // markDefaultTeams proposes the edits that mark the teams of the default restrictions as confidential.
 func markDefaultTeams(ctx context.Context, env *Env) error {
-	drafts, err := env.Desk.Restrictions().DefaultTeamEdits()
+	drafts, err := restriction.DefaultTeamEdits(env.Desk)
 	proposals := env.Proposals()
 	return errors.Join(err, proposals.Add(ctx, drafts...), proposals.Send(ctx))
 }
@@ -44,7 +44,7 @@ type kindRestrictions struct {
 func (k *kindRestrictions) apply(ctx context.Context, env *Env) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	teams := env.Desk.Restrictions().RestrictedKinds()
+	teams := restriction.RestrictedKinds(env.Desk)
 	if len(teams) == 0 || maps.Equal(teams, k.applied) {
 		k.applied = teams
 		return nil
@@ -52,7 +52,7 @@ func (k *kindRestrictions) apply(ctx context.Context, env *Env) error {
 	var drafts []record.Draft
 	err := env.Store.EachView(ctx, func(state *record.State) error {
 		if team, isRestricted := teams[state.Kind]; isRestricted && !state.IsPlaceholder() && state.RestrictedTo() == (record.ID{}) {
-			drafts = append(drafts, desk.KindRestrictionEdit(state, team))
+			drafts = append(drafts, restriction.KindRestrictionEdit(state, team))
 		}
 		return nil
 	})

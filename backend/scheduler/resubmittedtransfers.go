@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/restriction"
 )
 
 // ResubmittedTransfers returns the job that prepares the return of records whose restriction changed in a history that a cluster recovery
@@ -13,7 +14,7 @@ import (
 func ResubmittedTransfers() Job {
 	propose := func(keepOrder bool) func(context.Context, *Env) error {
 		return func(ctx context.Context, env *Env) error {
-			drafts, err := env.Desk.Restrictions().RecoveryEdits(env.Store.PendingTransfers(), keepOrder)
+			drafts, err := restriction.RecoveryEdits(env.Desk, env.Store.PendingTransfers(), keepOrder)
 			proposals := env.Proposals()
 			return errors.Join(err, proposals.Add(ctx, drafts...), proposals.Send(ctx))
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/succession"
 )
@@ -26,7 +27,7 @@ func unmergeAll(ctx context.Context, env *Env) error {
 		keys := slices.DeleteFunc(env.Tables.For(kind).Keys(succession.FieldUndoing), func(key string) bool { return key == query.None })
 		for _, undoing := range keys {
 			for _, duplicate := range records.Find(kind, map[string][]string{succession.FieldUndoing: {undoing}}) {
-				for draft := range records.Unmerging(duplicate, undoing) {
+				for draft := range merging.Unmerging(records, duplicate, undoing) {
 					records.Fail(due.Add(ctx, draft))
 					records.Fail(ctx.Err())
 				}

@@ -10,6 +10,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/query"
@@ -120,7 +122,7 @@ func RequesterName(v *Services, state *record.State) string {
 // approvalCandidates returns, sorted by id, the records that the signed-in user might have to vote on: all that await any approver, since
 // they may have escalated to the user, and those whose approval round the leader has not started yet.
 func approvalCandidates(v *Services) []record.ID {
-	ids := v.Desk.Approvals().Unrouted()
+	ids := approvals.Unrouted(v.Desk)
 	var searched []*query.Table
 	for _, kind := range v.Kinds {
 		table := v.Tables.For(kind.Name)
@@ -168,7 +170,7 @@ func DismissLateVotes(ctx context.Context, v *Services, state *record.State) err
 	var lateVotes []record.EditID
 	edits, err := parked.All(ctx, v.Store)
 	for _, p := range edits {
-		late := parked.ReasonCode(p) == string(desk.RoundClosed) || desk.IsVoteOf(p.Edit, v.Actor.Person) && !parked.IsQuarantined(p)
+		late := parked.ReasonCode(p) == string(approvals.RoundClosed) || desk.IsVoteOf(p.Edit, v.Actor.Person) && !parked.IsQuarantined(p)
 		if late && p.Edit.Author == v.Actor.Person && p.Edit.Mutations[0].Record == state.ID {
 			lateVotes = append(lateVotes, p.Edit.ID)
 		}
@@ -186,7 +188,7 @@ func DismissLateVotes(ctx context.Context, v *Services, state *record.State) err
 // requested. It also says whether the actor may vote, for themselves, for another approver or after an escalation, and which approvers the
 // actor may reassign.
 func (se *Services) ApprovalView(state *record.State) *ApprovalView {
-	status := se.Desk.Approvals().ApprovalOf(state, se.Actor.Person)
+	status := approvals.Of(se.Desk, state, se.Actor.Person)
 	if status == nil {
 		return nil
 	}
@@ -220,7 +222,7 @@ func (se *Services) ApprovalView(state *record.State) *ApprovalView {
 			view.For = se.Ref(status.Seat)
 		}
 	}
-	if status.Open && status.Result.Outcome == approval.Waiting && se.Desk.Approvals().IsEscalated(state, se.Actor.Person, se.Now()) {
+	if status.Open && status.Result.Outcome == approval.Waiting && approvals.IsEscalated(se.Desk, state, se.Actor.Person, se.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
 	if may, err := se.Desk.Has(se.Actor.Person, policy.ApprovalReassign); err == nil && may && status.Open && !status.Predicted {
@@ -287,7 +289,7 @@ func ListApprovals(_ context.Context, r *ReadContext) (PendingApprovals, error) 
 // cast in a meeting also links the record to that meeting. If the overdue approval has escalated to the actor, their vote decides in place
 // of all approvers, unless they vote for other approvers in that meeting.
 func CastVote(ctx context.Context, r *ReadContext, state *record.State, in *VoteInputBody) (_ RecordView, err error) {
-	ballot := desk.Ballot{Yes: in.Approve, Reason: in.Reason}
+	ballot := approvals.Ballot{Yes: in.Approve, Reason: in.Reason}
 	if ballot.Round, err = ParseOptionalID(in.Round); err != nil {
 		return RecordView{}, err
 	}
@@ -305,9 +307,9 @@ func CastVote(ctx context.Context, r *ReadContext, state *record.State, in *Vote
 			return RecordView{}, err
 		}
 	}
-	ballot.Alone = r.Desk.Approvals().IsEscalated(state, r.Actor.Person, r.Now()) &&
-		len(r.Desk.Approvals().RepresentedApprovers(state, ballot.Meeting, r.Actor.Person)) == 0
-	if state, err = r.Desk.Approvals().Vote(ctx, r.Actor, state.ID, ballot); err != nil {
+	ballot.Alone = approvals.IsEscalated(r.Desk, state, r.Actor.Person, r.Now()) &&
+		len(approvals.RepresentedApprovers(r.Desk, state, ballot.Meeting, r.Actor.Person)) == 0
+	if state, err = approvals.Vote(ctx, r.Desk, r.Actor, state.ID, ballot); err != nil {
 		return RecordView{}, err
 	}
 	return r.RecordView(state), DismissLateVotes(ctx, r.Services, state)
@@ -316,18 +318,18 @@ func CastVote(ctx context.Context, r *ReadContext, state *record.State, in *Vote
 // EditsSinceDecision returns the field changes that an approval decision on a record did not take into account. If decision is nil, it
 // uses the last applied one. It returns nil for a kind without approval fields.
 func (se *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
-	if !se.Desk.Approvals().HasApprovalFields(kind) {
+	if !approvals.HasApprovalFields(se.Desk, kind) {
 		return nil, nil
 	}
 	changes, err := se.Store.History(ctx, id)
 	if records := se.Desk.Records(); decision == nil && records.Get(id) != nil && len(records.Get(id).Shown(sitemove.FieldMovedFrom)) > 0 {
-		changes, err = records.HistoryAtAllSites(records.Get(id)), records.Err() // the decision may be from before the move
+		changes, err = merging.HistoryAtAllSites(records, records.Get(id)), records.Err() // the decision may be from before the move
 	}
 	if err != nil {
 		return nil, err
 	}
 	var views []DifferenceView
-	for _, conflict := range se.Desk.Approvals().ChangesSinceDecision(kind, changes, decision) {
+	for _, conflict := range approvals.ChangesSinceDecision(se.Desk, kind, changes, decision) {
 		views = append(
 			views,
 			DifferenceView{

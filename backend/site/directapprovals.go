@@ -29,7 +29,7 @@ func directApprovals(v *Services) ([]PendingDirectApproval, error) {
 			ids := v.Tables.For(kind.Name).Matching(map[string][]string{
 				trait.FieldStatus: {status.Key}, trait.FieldDeciders: {query.None},
 			})
-			if len(ids) == 0 || !slices.Contains(v.Desk.Approvals().DirectApprovers(approve), v.Actor.Person) {
+			if len(ids) == 0 || !slices.Contains(v.Desk.DirectApprovers(approve), v.Actor.Person) {
 				continue
 			}
 			slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })
@@ -38,7 +38,7 @@ func directApprovals(v *Services) ([]PendingDirectApproval, error) {
 				if err != nil {
 					return nil, err
 				}
-				if state != nil && v.Desk.Approvals().IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != v.Actor.Person {
+				if state != nil && v.Desk.IsUnasked(state) && state.Shown(trait.FieldCaller).AsRef() != v.Actor.Person {
 					all = append(all, PendingDirectApproval{Ref: *v.Ref(id), Requester: RequesterName(v, state)})
 				}
 			}

@@ -6,6 +6,7 @@ import (
 
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -122,7 +123,7 @@ func isShownInHistory(v *Services, kindName string, change *record.Change) bool 
 	if v.Desk.RulesOf(kindName).Drafts[change.Field] != "" && change.Result == record.Merged && change.To.IsErased() {
 		return false // the edit went into the draft, which has a row of its own
 	}
-	return change.Action != record.ActionRewrite && !desk.IsCommittedAdvance(change) && !record.IsPlacementField(change.Field)
+	return change.Action != record.ActionRewrite && !approvals.IsCommittedAdvance(change) && !record.IsPlacementField(change.Field)
 }
 
 // KindsHiddenFromActivity returns the kinds that the list of recent activity leaves out: internal kinds, the configuration repository,

@@ -2,10 +2,10 @@ package site
 
 import (
 	"context"
-	"slices"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/record"
 )
 
@@ -35,13 +35,13 @@ func ListIssuedCredentials(r *ReadContext, id string) ([]IssuedCredential, error
 // fail. Without the note, the new credential is revoked with any of its author's.
 func NoteIssued(ctx context.Context, d *desk.Desk, edit record.Origin) {
 	principal, _ := PrincipalFrom(ctx)
-	_ = d.NoteIssued(context.WithoutCancel(ctx), edit, principal.Credential)
+	_ = membership.NoteIssued(context.WithoutCancel(ctx), d, edit, principal.Credential)
 }
 
 // noteIssuedCredentials calls NoteIssued for those of a request's saved drafts that issue a credential.
 func noteIssuedCredentials(ctx context.Context, d *desk.Desk, saved []record.Draft, ids []record.EditID) {
 	for i := range min(len(saved), len(ids)) {
-		if slices.ContainsFunc(saved[i].Mutations, d.IssuesCredential) {
+		if membership.IssuesCredential(d, saved[i].Mutations) {
 			NoteIssued(ctx, d, record.Origin{Edit: ids[i], Author: saved[i].Author})
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/succession"
@@ -50,7 +50,7 @@ type RecordMerges struct {
 }
 
 // mergeOf completes a request. Its note has the duplicate's identifiers, so that a search for any of them finds the kept record.
-func mergeOf(ctx context.Context, r *ReadContext, duplicate *record.State, in MergeRequest, language string) (desk.Merge, error) {
+func mergeOf(ctx context.Context, r *ReadContext, duplicate *record.State, in MergeRequest, language string) (merging.Merge, error) {
 	survivor, err := r.FindAny(ctx, in.Into)
 	identifiers := []string{r.NumberOf(duplicate)}
 	if kind, known := r.Kinds.Kind(duplicate.Kind); known {
@@ -61,7 +61,7 @@ func mergeOf(ctx context.Context, r *ReadContext, duplicate *record.State, in Me
 		}
 	}
 	note := i18n.T("merge.note", "Merged with a duplicate record: {{.record}}", "record", JoinNonEmpty(" · ", identifiers...))
-	return desk.Merge{
+	return merging.Merge{
 		Actor: r.Actor, Duplicate: duplicate, Survivor: survivor, Take: in.Take, Note: i18n.For(language).Text(note),
 	}, err
 }
@@ -80,15 +80,15 @@ func PreviewMerge(ctx context.Context, r *ReadContext, duplicate *record.State, 
 		Duplicate: r.RecordSummary(duplicate.ID), Into: r.RecordSummary(merge.Survivor.ID), Fields: []MergeDifference{},
 		Moves: mergeMoves(r, duplicate),
 	}
-	if _, err := r.Desk.MergeDrafts(merge); err != nil {
+	if _, err := merging.MergeDrafts(r.Desk, merge); err != nil {
 		preview.Refusal = new(fault.MessageOf(err))
 	}
-	for _, merged := range r.Desk.MergedFields(merge) {
+	for _, merged := range merging.MergedFields(r.Desk, merge) {
 		field := merged.Field
 		shown := func(state *record.State) string {
 			switch {
 			case merged.IsAllAmounts:
-				return r.Desk.DescribeAmounts(state.Kind, state.Shown, localizer.Locale)
+				return merging.DescribeAmounts(r.Desk, state.Kind, state.Shown, localizer.Locale)
 			case field.Type == record.TypeMoney && len(state.Shown(field.Name)) > 0:
 				return r.AmountOf(state, field.Name).Format(localizer.Locale)
 			}
@@ -126,7 +126,7 @@ func MergeRecords(ctx context.Context, r *ReadContext, duplicate *record.State, 
 	if err != nil {
 		return RecordView{}, err
 	}
-	drafts, err := r.Desk.MergeDrafts(merge)
+	drafts, err := merging.MergeDrafts(r.Desk, merge)
 	if err == nil {
 		_, err = r.Desk.Store().Append(ctx, drafts...)
 	}
@@ -138,7 +138,7 @@ func MergeRecords(ctx context.Context, r *ReadContext, duplicate *record.State, 
 
 // UndoMerge restores a merged duplicate, and returns it.
 func UndoMerge(ctx context.Context, r *ReadContext, duplicate *record.State) (RecordView, error) {
-	drafts, err := r.Desk.UnmergeDrafts(r.Actor, duplicate)
+	drafts, err := merging.UnmergeDrafts(r.Desk, r.Actor, duplicate)
 	if err == nil {
 		_, err = r.Desk.Store().Append(ctx, drafts...)
 	}

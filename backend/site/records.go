@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -138,7 +139,7 @@ func EditWith(
 	if intent.Mutations, err = withSuccessor(v, state, complete(intent.Mutations), requests, nil); err != nil {
 		return nil, err
 	}
-	if err := v.Desk.Approvals().CheckApproval(state, v.Actor.Person, intent.Mutations, v.Now()); err != nil {
+	if err := approvals.CheckApproval(v.Desk, state, v.Actor.Person, intent.Mutations, v.Now()); err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(intent.Mutations, func(m record.Mutation) bool { return m.Op == record.OpSettle && m.Field == "" }) {

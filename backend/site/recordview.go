@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
@@ -91,9 +92,9 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		CreatedAt: original.Created.When().Time(), CreatedBy: se.Ref(openedBy(original)),
 		ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
 		Fields:    make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
-		Sight:        base64.RawURLEncoding.EncodeToString(se.Desk.Approvals().SubjectVersion(state)),
+		Sight:        base64.RawURLEncoding.EncodeToString(approvals.SubjectVersion(se.Desk, state)),
 		RestrictedTo: se.Ref(state.RestrictedTo()), Incomplete: se.Desk.IncompleteFields(state),
-		OpenQuestions: se.Desk.Approvals().OpenQuestions(state), RemovedFields: removedFieldViews(se, kind, state),
+		OpenQuestions: se.Desk.OpenQuestions(state), RemovedFields: removedFieldViews(se, kind, state),
 	}
 	if number := state.Shown("number").AsText(); number != "" {
 		view.Number = &number

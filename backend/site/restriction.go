@@ -45,7 +45,7 @@ func DefaultRestriction(se *Services, kind, category, formKey string) (record.ID
 		}
 	}
 	fields := map[string]record.Value{"category": record.Text(category), trait.FieldForm: record.Text(formKey)}
-	return se.Desk.Restrictions().DefaultRestriction(se.Store, kind, fields)
+	return se.Desk.DefaultRestriction(se.Store, kind, fields)
 }
 
 // ListTeamReaders returns a team's members, sorted by name. It fails with fault.NotFound if the id is not a team's.

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/site"
@@ -26,13 +27,13 @@ var httpStatusByCode = map[fault.Code]int{
 	fault.PortInUse: http.StatusConflict, fault.NewerFormat: http.StatusConflict, fault.ClockSkewed: http.StatusConflict,
 	CodeNotSetUp: http.StatusConflict, workflow.FieldMissing: http.StatusUnprocessableEntity,
 	desk.ReasonMissing: http.StatusUnprocessableEntity, desk.ReasonMoved: http.StatusConflict, desk.SubjectChanged: http.StatusConflict,
-	desk.OnHold:         http.StatusConflict,
-	desk.ApprovalOpen:   http.StatusConflict,
-	desk.Restricted:     http.StatusForbidden,
-	CodeLocalOnly:       http.StatusForbidden,
-	desk.PersonInactive: http.StatusForbidden,
-	desk.NotAChoice:     http.StatusUnprocessableEntity,
-	workflow.NotAllowed: http.StatusConflict, record.ReasonClaimed: http.StatusConflict, "not_initial": http.StatusConflict,
+	approvals.OnHold:       http.StatusConflict,
+	approvals.ApprovalOpen: http.StatusConflict,
+	desk.Restricted:        http.StatusForbidden,
+	CodeLocalOnly:          http.StatusForbidden,
+	desk.PersonInactive:    http.StatusForbidden,
+	desk.NotAChoice:        http.StatusUnprocessableEntity,
+	workflow.NotAllowed:    http.StatusConflict, record.ReasonClaimed: http.StatusConflict, "not_initial": http.StatusConflict,
 	workflow.RoleMissing: http.StatusForbidden,
 	"invite_damaged":     http.StatusUnprocessableEntity, "invite_expired": http.StatusGone, "invite_used": http.StatusGone,
 	"person_known":   http.StatusConflict,

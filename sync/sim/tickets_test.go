@@ -12,6 +12,9 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
+	"holdfast/backend/desk/membership"
+	"holdfast/backend/desk/parts"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -67,7 +70,7 @@ func (t *ticketDesk) deskOf(s *store.Store) *desk.Desk {
 	if d := t.desks[s]; d != nil {
 		return d
 	}
-	d, err := desk.New(
+	d, err := parts.NewDesk(
 		desk.Config{
 			Store: s, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return t.rules },
 			NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler),
@@ -82,7 +85,7 @@ func (t *ticketDesk) deskOf(s *store.Store) *desk.Desk {
 
 // ready implements ticketMover.
 func (t *ticketDesk) ready(s *store.Store, committed record.Reader, e *record.Edit) bool {
-	return t.deskOf(s).Decider().Ready(stateWithIdentities{committed, t}, e)
+	return leader.Decider{Desk: t.deskOf(s)}.Ready(stateWithIdentities{committed, t}, e)
 }
 
 // decide implements ticketMover. Revocation is handled by the simulation's rules, as for all other edits.
@@ -96,7 +99,7 @@ func (t *ticketDesk) decide(
 	if (rules{}).Permit(committed, e) != nil {
 		return record.Evaluate(committed, rules{}, kinds, e, received)
 	}
-	return t.deskOf(s).Decider().Decide(ctx, stateWithIdentities{committed, t}, e, received)
+	return leader.Decider{Desk: t.deskOf(s)}.Decide(ctx, stateWithIdentities{committed, t}, e, received)
 }
 
 // stateWithIdentities is committed state plus the organisation's records of devices and people.
@@ -127,7 +130,7 @@ func (t *ticketDesk) registerDevices(w *world) {
 		s := &record.State{ID: id, Kind: identity.Device, Space: record.Organisation, Fields: map[string]record.Field{
 			identity.FieldTitle: shown(record.Text(d.name)), identity.FieldRole: shown(record.Text(role)),
 			identity.FieldPerson: shown(record.Ref(d.person)),
-			identity.FieldRoles:  {Rule: record.RuleSet, Elements: []record.Element{{Value: record.Text(desk.RoleAdministrator)}}},
+			identity.FieldRoles:  {Rule: record.RuleSet, Elements: []record.Element{{Value: record.Text(membership.RoleAdministrator)}}},
 		}}
 		var sites record.Field
 		for _, space := range d.spaces[1:] {

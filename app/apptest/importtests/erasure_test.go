@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/exchange/imports"
 )
 
@@ -25,8 +25,8 @@ func TestTheResultOfAnImportDoesNotShowWhatWasErasedSince(t *testing.T) {
 	if !shows() {
 		t.Fatal("the result does not quote the title")
 	}
-	erasure := desk.ErasureRequest{Field: "title", Why: "Pasted"}
-	if _, err := p.Desk().Erase(t.Context(), p.Services().Actor, activeTitled(t, p, "Printer jams").ID, erasure); err != nil {
+	erasing := erasure.Request{Field: "title", Why: "Pasted"}
+	if _, err := erasure.Erase(t.Context(), p.Desk(), p.Services().Actor, activeTitled(t, p, "Printer jams").ID, erasing); err != nil {
 		t.Fatal(err)
 	}
 	if p.Settle(t); shows() {

@@ -13,7 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/site/conflict"
@@ -235,8 +235,8 @@ func TestAnErasedTextLeavesTheSettledList(t *testing.T) {
 	ana, ben, id := resolveAgainstHold(t)
 	ana.CommitEdit(t, id, apptest.Fields{"op": "settle", "edit": onlyCard(t, ana).Edit})
 	apptest.AssertContains(t, ana.Body(t, "/conflicts/settled"), "Restarted")
-	erasure := desk.ErasureRequest{Field: "notes", Item: ana.Record(t, id).Fields["notes"].Items[0].ID, Why: "A password"}
-	if _, err := ana.Desk().Erase(t.Context(), ana.Actor(), uuid.MustParse(id), erasure); err != nil {
+	erasing := erasure.Request{Field: "notes", Item: ana.Record(t, id).Fields["notes"].Items[0].ID, Why: "A password"}
+	if _, err := erasure.Erase(t.Context(), ana.Desk(), ana.Actor(), uuid.MustParse(id), erasing); err != nil {
 		t.Fatal(err)
 	}
 	reuniteWithoutConflict(t, ana, ben)

@@ -12,7 +12,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site/conflict"
 )
@@ -32,8 +32,8 @@ func TestWhoeverErasedATextReviewsWhatCrossedTheErasure(t *testing.T) {
 			if order == "quoted first" {
 				quote()
 			}
-			erasure := desk.ErasureRequest{Field: "description", Why: "A password"}
-			if _, err := eraser.Desk().Erase(t.Context(), eraser.Actor(), uuid.MustParse(id), erasure); err != nil {
+			erasing := erasure.Request{Field: "description", Why: "A password"}
+			if _, err := erasure.Erase(t.Context(), eraser.Desk(), eraser.Actor(), uuid.MustParse(id), erasing); err != nil {
 				t.Fatal(err)
 			}
 			if ana.WaitCommitted(t); order == "informed" {

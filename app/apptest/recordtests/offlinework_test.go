@@ -9,7 +9,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/app/device/datafolder/foldertest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/service/metrics"
@@ -96,8 +96,8 @@ func TestAnErasedTextDoesNotReturnWithAnOfflineEdit(t *testing.T) {
 				m.Op, m.Base = record.OpText, on.Record(t, id).Shown("description")
 				on.Mutate(t, m.Record, m)
 			}
-			erasure := desk.ErasureRequest{Field: "description", Why: "A password"}
-			if _, err := ana.Desk().Erase(t.Context(), ana.Actor(), uuid.MustParse(id), erasure); err != nil {
+			erasing := erasure.Request{Field: "description", Why: "A password"}
+			if _, err := erasure.Erase(t.Context(), ana.Desk(), ana.Actor(), uuid.MustParse(id), erasing); err != nil {
 				t.Fatal(err)
 			}
 			if ana.WaitCommitted(t); rewritten != record.Removed {

@@ -9,7 +9,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -38,8 +38,8 @@ func resolveWithReplyAndFiles(t *testing.T, on *apptest.App, id, service, text s
 
 func eraseAndCommit(t *testing.T, on *apptest.App, id, field string, item record.ID) {
 	t.Helper()
-	erasure := desk.ErasureRequest{Field: field, Item: item, Why: "A password"}
-	if _, err := on.Desk().Erase(t.Context(), on.Actor(), uuid.MustParse(id), erasure); err != nil {
+	erasing := erasure.Request{Field: field, Item: item, Why: "A password"}
+	if _, err := erasure.Erase(t.Context(), on.Desk(), on.Actor(), uuid.MustParse(id), erasing); err != nil {
 		t.Fatal(err)
 	}
 	on.WaitCommitted(t)

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 )
 
@@ -54,7 +54,7 @@ func exists(path string) bool {
 
 func eraseTitle(t *testing.T, a *apptest.App, id record.ID) {
 	t.Helper()
-	if _, err := a.Desk().Erase(t.Context(), a.Actor(), id, desk.ErasureRequest{Field: "title", Why: "Personal data"}); err != nil {
+	if _, err := erasure.Erase(t.Context(), a.Desk(), a.Actor(), id, erasure.Request{Field: "title", Why: "Personal data"}); err != nil {
 		t.Fatal(err)
 	}
 	a.WaitCommitted(t)

@@ -17,6 +17,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -235,8 +237,9 @@ func TestOnlyAnAdministratorOrThePersonAddsThemToAComputer(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	sharing, tentative := bens.Desk().Sharing(), bens.Record(t, computer.String())
-	if len(sharing.Codes(tentative, bens.Actor().Person)) != 1 || len(sharing.Codes(tentative, cems.Actor().Person)) != 0 {
+	sharing, tentative := bens.Desk(), bens.Record(t, computer.String())
+	if len(membership.SignInCodes(sharing, tentative, bens.Actor().Person)) != 1 ||
+		len(membership.SignInCodes(sharing, tentative, cems.Actor().Person)) != 0 {
 		t.Error("tentative codes are not told apart by their authors' rights")
 	}
 	bens.GoOnline(t)
@@ -271,7 +274,7 @@ func TestColleagueWhoWasAddedOfflineIsTheAuthorOfTheirEdits(t *testing.T) {
 		apptest.Fields{"op": "add", "field": "roles", "value": "administrator"},
 	), "forbidden") // Ben has his own roles, not the owner's
 	cems.AssertRefused(t, "/sync/invites", operations.InviteRequest{Role: "desktop", Hours: 1, Person: cem}, "Your roles do not allow")
-	if cems.Desk().Decider().Ready(cems.Store(), cems.Store().PendingOf(uuid.MustParse(id))[0]) {
+	if (leader.Decider{Desk: cems.Desk()}).Ready(cems.Store(), cems.Store().PendingOf(uuid.MustParse(id))[0]) {
 		t.Error("the leader would decide Ben's edit before the one that adds him")
 	}
 	switchTo(t, cems, cem)
@@ -302,10 +305,10 @@ func TestAnEditWaitsIfItsAuthorWasAddedAfterTheLeaderReadTheDevice(t *testing.T)
 	edit := cems.Store().PendingOf(uuid.MustParse(cems.Create(t, "location", apptest.Fields{"title": "Crisis room"})))[0]
 	cems.GoOnline(t)
 	cems.WaitCommitted(t)
-	if anas.Desk().Decider().Ready(bens.Store(), edit) {
+	if (leader.Decider{Desk: anas.Desk()}).Ready(bens.Store(), edit) {
 		t.Error("the leader would decide Ben's edit against a device record that does not list him yet")
 	}
-	if !anas.Desk().Decider().Ready(anas.Store(), edit) {
+	if !(leader.Decider{Desk: anas.Desk()}).Ready(anas.Store(), edit) {
 		t.Error("the edit still waits with the current device record")
 	}
 }

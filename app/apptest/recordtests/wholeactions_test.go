@@ -8,7 +8,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/device/datafolder/foldertest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -95,8 +95,8 @@ func TestAScriptCanPlanAVisitAgain(t *testing.T) {
 // eraseTitleApart erases the title of an incident that the offline laptop still shows.
 func eraseTitleApart(t *testing.T) (ana, ben *apptest.App, id string) {
 	ana, ben, id, _ = goApart(t, apptest.Fields{"title": "Password " + foldertest.Marker})
-	erasure := desk.ErasureRequest{Field: "title", Why: "A secret"}
-	if _, err := ana.Desk().Erase(t.Context(), ana.Actor(), uuid.MustParse(id), erasure); err != nil {
+	erasing := erasure.Request{Field: "title", Why: "A secret"}
+	if _, err := erasure.Erase(t.Context(), ana.Desk(), ana.Actor(), uuid.MustParse(id), erasing); err != nil {
 		t.Fatal(err)
 	}
 	return ana, ben, id

@@ -8,18 +8,19 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 )
 
 // erase erases content as the administrator on the node, and waits until both desktops have the result.
-func (o *backedUpOffice) erase(t *testing.T, id record.ID, request desk.ErasureRequest) {
+func (o *backedUpOffice) erase(t *testing.T, id record.ID, request erasure.Request) {
 	t.Helper()
 	o.ben.WaitCommitted(t)
 	o.node.WaitCommitted(t)
 	request.Why = "Personal data"
-	if _, err := o.node.Desk().Erase(t.Context(), o.node.Actor(), id, request); err != nil {
+	if _, err := erasure.Erase(t.Context(), o.node.Desk(), o.node.Actor(), id, request); err != nil {
 		t.Fatal(err)
 	}
 	o.node.WaitCommitted(t)
@@ -133,7 +134,7 @@ func TestADesktopHidesWhatItKnewToBeGoneUntilTheNodeHears(t *testing.T) {
 	addNote(t, o.ben, erased, confidentialWord)
 	o.backUp(t)
 	o.restrictAndSettle(t, restricted, o.hr)
-	o.erase(t, erased, desk.ErasureRequest{Field: "notes", Item: o.node.Record(t, erased.String()).Fields["notes"].Items[0].ID})
+	o.erase(t, erased, erasure.Request{Field: "notes", Item: o.node.Record(t, erased.String()).Fields["notes"].Items[0].ID})
 
 	o.restore(t)
 	o.importRestoredSite(t, o.cem)
@@ -199,7 +200,7 @@ func TestARecordWhoseTeamIsUnknownIsHeldUntilAMemberSyncs(t *testing.T) {
 
 	o.restore(t)
 	report := &record.WithdrawnErasure{Record: id, Space: before.Space.Unrestricted(), At: before.Changed.At}
-	if _, err := o.node.Desk().Restrictions().ReportWithdrawn(t.Context(), o.node.Actor(), report); err != nil {
+	if _, err := restriction.ReportWithdrawn(t.Context(), o.node.Desk(), o.node.Actor(), report); err != nil {
 		t.Fatal(err)
 	}
 	holder := waittest.For(t, "a restriction", func() (record.ID, bool) {
@@ -225,9 +226,9 @@ func TestErasuresSinceTheBackupAreRepeated(t *testing.T) {
 			waittest.True(t, "the file to reach the node", func() bool { return o.node.Store().HasBlob(file) })
 			o.backUp(t)
 			o.node.Rename(t, id, "Printer")
-			o.erase(t, id, desk.ErasureRequest{Field: "title", KeepInUse: keepsValue})
+			o.erase(t, id, erasure.Request{Field: "title", KeepInUse: keepsValue})
 			attached := o.node.Record(t, id.String()).Fields[attachment.Field].Items[0].ID
-			o.erase(t, id, desk.ErasureRequest{Field: attachment.Field, Item: attached})
+			o.erase(t, id, erasure.Request{Field: attachment.Field, Item: attached})
 			want := o.node.Record(t, id.String()).Text("title")
 
 			o.restore(t)
@@ -247,7 +248,7 @@ func TestARepeatedErasureKeepsWhatWasWrittenAfterIt(t *testing.T) {
 	id := newTicket(t, o.ben, "First "+confidentialWord, record.ID{})
 	o.backUp(t)
 	o.node.Rename(t, id, "Second "+confidentialWord)
-	o.erase(t, id, desk.ErasureRequest{Field: "title"})
+	o.erase(t, id, erasure.Request{Field: "title"})
 	o.cem.Rename(t, id, "Printer")
 	o.cem.WaitCommitted(t)
 
@@ -262,8 +263,8 @@ func TestWhatWasErasedBeforeARestrictionDoesNotReturnToTheTeam(t *testing.T) {
 	id := newTicket(t, o.ben, confidentialWord, record.ID{})
 	addNote(t, o.ben, id, confidentialWord)
 	o.backUp(t)
-	o.erase(t, id, desk.ErasureRequest{Field: "notes", Item: o.node.Record(t, id.String()).Fields["notes"].Items[0].ID})
-	o.erase(t, id, desk.ErasureRequest{Field: "title"})
+	o.erase(t, id, erasure.Request{Field: "notes", Item: o.node.Record(t, id.String()).Fields["notes"].Items[0].ID})
+	o.erase(t, id, erasure.Request{Field: "title"})
 	addNote(t, o.ben, id, "Kept")
 	o.restrictAndSettle(t, id, o.hr)
 
@@ -286,7 +287,7 @@ func TestAReportWithoutProofOrPermissionErasesNothing(t *testing.T) {
 	report := &record.WithdrawnErasure{
 		Record: id, Space: record.SiteSpace(apptest.Office.Code), At: title.At + 1, Field: "title", Edits: []record.EditID{title.Edit},
 	}
-	if _, err := o.cem.Desk().Restrictions().ReportWithdrawn(t.Context(), o.cem.Actor(), report); err != nil {
+	if _, err := restriction.ReportWithdrawn(t.Context(), o.cem.Desk(), o.cem.Actor(), report); err != nil {
 		t.Fatal(err)
 	}
 	o.cem.WaitCommitted(t)
@@ -294,7 +295,7 @@ func TestAReportWithoutProofOrPermissionErasesNothing(t *testing.T) {
 	if got := o.node.Record(t, id.String()).Text("title"); got != "Printer" {
 		t.Errorf("a technician's report has left the title %q", got)
 	}
-	if _, err := o.node.Desk().Restrictions().ReportWithdrawn(t.Context(), o.node.Actor(), report); err != nil {
+	if _, err := restriction.ReportWithdrawn(t.Context(), o.node.Desk(), o.node.Actor(), report); err != nil {
 		t.Fatal(err)
 	}
 	o.node.WaitForField(t, id.String(), "title", record.Removed)
@@ -313,12 +314,12 @@ func TestARecordCreatedAfterTheBackupSurvivesAnErasureInIt(t *testing.T) {
 			id := newTicket(t, o.ben, texts["title"], record.ID{})
 			addNote(t, o.ben, id, texts["notes"])
 			addNote(t, o.ben, id, "Kept")
-			request := desk.ErasureRequest{Field: field, Why: "Personal data"}
+			request := erasure.Request{Field: field, Why: "Personal data"}
 			if field == "notes" {
 				request.Item = o.ben.Record(t, id.String()).Fields[field].Items[0].ID
 			}
 			o.ben.WaitCommitted(t)
-			if _, err := o.ben.Desk().Erase(t.Context(), o.ben.Actor(), id, request); err != nil {
+			if _, err := erasure.Erase(t.Context(), o.ben.Desk(), o.ben.Actor(), id, request); err != nil {
 				t.Fatal(err)
 			}
 			later := newTicket(t, o.ben, "Later", record.ID{})
@@ -352,7 +353,7 @@ func TestAReportDoesNotWaitBehindAnEditOfALostRecord(t *testing.T) {
 	o.backUp(t)
 	o.restrictAndSettle(t, id, o.hr)
 	lost := newTicket(t, o.node, "Lost", record.ID{})
-	o.erase(t, lost, desk.ErasureRequest{Field: "title"})
+	o.erase(t, lost, erasure.Request{Field: "title"})
 	addNote(t, o.cem, lost, "Waiting")
 	o.cem.WaitCommitted(t)
 

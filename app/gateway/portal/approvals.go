@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
@@ -51,7 +52,7 @@ func (v *visit) applicant(state *record.State) string {
 
 // totalCost returns the price of a request from a form, or "" if it is free or its description no longer matches the answers.
 func (v *visit) totalCost(state *record.State) string {
-	answers := v.services.Desk.Approvals().FormOf(state)
+	answers := v.services.Desk.FormOf(state)
 	if answers == nil || answers.Price == (form.Price{}) || !answers.IsDescribedBy(state.Text(trait.FieldDescription)) {
 		return ""
 	}
@@ -73,7 +74,7 @@ func (v *visit) approvalFacts(state *record.State, pending *site.PendingApproval
 	}
 	add(i18n.T("portal.requestedBy", "Requested by"), v.applicant(state), false)
 	add(i18n.T("portal.cost", "Cost"), v.totalCost(state), false)
-	if explanation, isResubmitted := v.services.Desk.Approvals().Resubmitted(state); isResubmitted {
+	if explanation, isResubmitted := approvals.Resubmitted(v.services.Desk, state); isResubmitted {
 		add(i18n.T("portal.resubmitted", "Resubmitted after a rejection"), v.FormatTime(state.Origin(trait.FieldStatus).When()), false)
 		add(i18n.T("portal.resubmitReason", "Why should the request be reconsidered?"), markdown.PlainText(explanation), false)
 	}

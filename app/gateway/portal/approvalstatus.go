@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -22,7 +23,7 @@ type approvalGroup struct{ Label, Progress string }
 
 // approvalStatus returns the visitor's own vote and the groups that decide the current round, unless that was withdrawn undecided.
 func (v *visit) approvalStatus(state *record.State) (status approvalStatus) {
-	round, votes := approval.CurrentRound(state), v.services.Desk.Approvals().VotesOn(state)
+	round, votes := approval.CurrentRound(state), approvals.VotesOn(v.services.Desk, state)
 	for _, vote := range votes {
 		if vote.By == v.person.ID {
 			status.Vote = &vote
@@ -32,7 +33,7 @@ func (v *visit) approvalStatus(state *record.State) (status approvalStatus) {
 		return status
 	}
 	result, isOpen := approval.Tally(round, votes), len(state.Refs(trait.FieldDeciders)) > 0
-	if current := v.services.Desk.Approvals().ApprovalOf(state, v.person.ID); current != nil && current.TooFew {
+	if current := approvals.Of(v.services.Desk, state, v.person.ID); current != nil && current.TooFew {
 		isOpen = true
 	}
 	if state.Kind == ticket.Request && !isOpen && result.Outcome == approval.Refused &&

@@ -38,7 +38,7 @@ func (v *visit) description(state *record.State) message {
 	if formers := lineage.Former(v.records.Reader(), state); len(formers) > 0 && len(entryfile.Of(state).Files(state.ID)) == 0 {
 		state = formers[0] // it has the author and the files
 	}
-	text = v.services.Desk.Approvals().FormOf(state).Display(text, v.Locale)
+	text = v.services.Desk.FormOf(state).Display(text, v.Locale)
 	origin := state.Created
 	// An agent who forwards a mail creates the ticket, but the description is by the author of that mail.
 	if written := state.Origin(trait.FieldDescription); written.Edit == origin.Edit && written.When() == origin.When() {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -64,8 +65,8 @@ func (v *visit) newRecordView(state *record.State) (*recordView, error) {
 	}
 	threads := v.visibleThreads(state)
 	asked := s.Asked != nil || slices.ContainsFunc(approval.VotesOn(state), func(vote approval.Vote) bool { return vote.By == v.person.ID })
-	s.IsRequest, s.Cancelled = state.Kind == ticket.Request, v.services.Desk.Approvals().IsCancelled(state)
-	asked = asked || s.Cancelled && v.services.Desk.Approvals().WasAsked(state, v.person.ID)
+	s.IsRequest, s.Cancelled = state.Kind == ticket.Request, approvals.IsCancelled(v.services.Desk, state)
+	asked = asked || s.Cancelled && approvals.WasAsked(v.services.Desk, state, v.person.ID)
 	if !v.mayRead(state) {
 		asked, s.Asked = false, nil
 	}

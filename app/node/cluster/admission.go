@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/query"
@@ -36,7 +37,7 @@ func (r *Replica) admitDevice(ctx context.Context, ledger enrol.Ledger, a enrol.
 	if err != nil {
 		return err
 	}
-	device := desk.DeviceInfo{
+	device := membership.DeviceInfo{
 		Key: a.PublicKey, Name: a.Name, Role: string(a.Role), Site: a.Site(), Person: a.Person, Invite: identity.InviteRecord(a.Invite),
 		Inviter: invite.IssuedBy,
 	}
@@ -54,7 +55,7 @@ func (r *Replica) admitDevice(ctx context.Context, ledger enrol.Ledger, a enrol.
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	edit, err := r.Desk.Membership().Admit(ctx, device, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
+	edit, err := membership.Admit(ctx, r.Desk, device, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.MessageOf(err))
 	}
@@ -62,7 +63,7 @@ func (r *Replica) admitDevice(ctx context.Context, ledger enrol.Ledger, a enrol.
 		return err
 	}
 	if !edit.IsZero() {
-		if err := r.Desk.NoteIssued(context.WithoutCancel(ctx), record.Origin{Edit: edit}, invite.IssuedWith); err != nil {
+		if err := membership.NoteIssued(context.WithoutCancel(ctx), r.Desk, record.Origin{Edit: edit}, invite.IssuedWith); err != nil {
 			return err
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/site/operations"
 	"holdfast/sync/backup"
 	"holdfast/sync/syncer"
@@ -66,7 +66,7 @@ func (b BackupSource) CheckReady() error {
 // recipient returns the public half of the recovery key.
 func (b BackupSource) recipient() (ed25519.PublicKey, error) {
 	const op = "program.Backup"
-	recipient, err := desk.BackupRecipient(b.service.replica.Store)
+	recipient, err := membership.BackupRecipient(b.service.replica.Store)
 	if err != nil {
 		return nil, err
 	}
@@ -100,11 +100,11 @@ func (b BackupSource) createAndRecord(ctx context.Context, file string, create b
 	if err != nil {
 		return operations.Backup{}, err
 	}
-	membership, now := replica.Trust.Membership(), replica.wall().UTC()
+	own, now := replica.Trust.Membership(), replica.wall().UTC()
 	result, err := create(backup.Request{
 		Store: replica.Store, Recipient: recipient, Scratch: replica.folder.Path(BackupTrialFolder),
 		Head: backup.Header{
-			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority,
+			Cluster: own.Cluster.String(), ClusterName: own.ClusterName, Authority: own.Authority,
 			Site: replica.Actor().Site, Person: replica.Actor().Person, Made: now.Unix(), Statements: replica.Generations.Statements(),
 			NodeAddresses: syncer.NodeAddresses(replica.Store),
 		},
@@ -126,7 +126,7 @@ func (b BackupSource) createAndRecord(ctx context.Context, file string, create b
 	}
 	a.warnOnError(
 		ctx, "the backup's position could not be recorded; the next backup will record it",
-		replica.Desk.Membership().AnnounceBackup(ctx, replica.Maintainer(), result.Head.Frontiers),
+		membership.AnnounceBackup(ctx, replica.Desk, replica.Maintainer(), result.Head.Frontiers),
 	)
 	return view, nil
 }

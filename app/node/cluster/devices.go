@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/query"
@@ -132,7 +132,7 @@ func (s *Service) Revoke(ctx context.Context, id string, request operations.Revo
 	if err := s.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Membership().Revoke(ctx, s.replica.operator(ctx), device, desk.Revocation{
+	return membership.Revoke(ctx, s.replica.Desk, s.replica.operator(ctx), device, membership.Revocation{
 		Why: request.Why, As: cmp.Or(request.As, identity.Compromised), Wipe: request.Wipe,
 	})
 }
@@ -147,7 +147,7 @@ func (s *Service) Reinstate(ctx context.Context, id string) error {
 	if err := s.checkMayRevoke(ctx, op); err != nil {
 		return err
 	}
-	return s.replica.Desk.Membership().Readmit(ctx, s.replica.operator(ctx), device)
+	return membership.Readmit(ctx, s.replica.Desk, s.replica.operator(ctx), device)
 }
 
 // checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.

@@ -8,6 +8,8 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/wakeup"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/record"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
@@ -102,7 +104,7 @@ func (s *Service) registerFounder(ctx context.Context) (again bool) {
 		return false
 	}
 	identity := s.replica.Trust.Identity()
-	_, err := s.replica.Desk.Membership().Reinstate(ctx, desk.DeviceInfo{
+	_, err := membership.Reinstate(ctx, s.replica.Desk, membership.DeviceInfo{
 		Key: s.device.PublicKey(), Name: identity.Name, Role: string(enrol.Node), Site: identity.Site(), Person: identity.Person,
 		Address: s.Address(),
 	})
@@ -135,7 +137,7 @@ func (r *Replica) watchWithdrawn(ctx context.Context) {
 // not repeated them all.
 func (r *Replica) reportWithdrawnErasures(ctx context.Context) (again bool) {
 	for _, withdrawn := range r.Store.WithdrawnErasures() {
-		isDone, err := r.Desk.Restrictions().ReportWithdrawn(ctx, r.Maintainer(), withdrawn)
+		isDone, err := restriction.ReportWithdrawn(ctx, r.Desk, r.Maintainer(), withdrawn)
 		if isDone {
 			err = r.Store.ForgetWithdrawnErasure(withdrawn)
 		}
@@ -151,7 +153,7 @@ func (r *Replica) claimWithdrawnNumbers(ctx context.Context) (again bool) {
 	numbers, err := r.Store.WithdrawnNumbers()
 	r.warnOnError(ctx, "the record numbers from before the recovery cannot be read", err)
 	for _, withdrawn := range numbers {
-		claimed, err := r.Desk.ClaimNumber(ctx, r.Maintainer(), r.device.ID(), withdrawn.Record, withdrawn.Number)
+		claimed, err := restriction.ClaimNumber(ctx, r.Desk, r.Maintainer(), r.device.ID(), withdrawn.Record, withdrawn.Number)
 		if claimed {
 			err = r.Store.ForgetWithdrawn(ctx, withdrawn)
 		}
@@ -194,7 +196,7 @@ func (s *Service) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 			return "", err
 		}
 	}
-	edit, err := s.replica.Desk.Membership().StoreAuthority(ctx, desk.Actor{}, sealed, recipient)
+	edit, err := membership.StoreAuthority(ctx, s.replica.Desk, desk.Actor{}, sealed, recipient)
 	if err != nil {
 		return "", err
 	}

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/wakeup"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/scheduler"
@@ -34,7 +35,7 @@ func (s *Service) SetMayAdmit(ctx context.Context, id string, allowed bool) erro
 			"cluster.admitterNotDesktop",
 			"Only a desktop that is neither revoked nor provisional can be authorised to admit spare laptops.",
 		))
-	case allowed && !r.Desk.Membership().MayAdmit(r.Desk.Views(), state.Ref(identity.FieldPerson)):
+	case allowed && !membership.MayAdmit(r.Desk, r.Desk.Views(), state.Ref(identity.FieldPerson)):
 		return fault.New(fault.Invalid, op, i18n.T(
 			"cluster.admitterLacksRole",
 			"The user of this device may not invite devices and manage the cluster. Choose an administrator's laptop.",
@@ -90,7 +91,7 @@ func (s *Service) renewGrants(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if device == nil || !isActiveDesktop(device) || !r.Desk.Membership().IsAuthorisedToAdmit(r.Store, device.ID) {
+		if device == nil || !isActiveDesktop(device) || !membership.IsAuthorisedToAdmit(r.Desk, r.Store, device.ID) {
 			continue
 		}
 		wanted := enrol.Grant{
@@ -132,7 +133,7 @@ func (r *Replica) grantOf(device *record.State) (*enrol.Grant, []byte) {
 // authorised, or its grant is missing or has expired.
 func (r *Replica) usableGrant(device record.DeviceID) (*enrol.Grant, []byte) {
 	state, err := r.Store.Committed(identity.DeviceRecord(device))
-	if err != nil || state == nil || !isActiveDesktop(state) || !r.Desk.Membership().IsAuthorisedToAdmit(r.Store, state.ID) {
+	if err != nil || state == nil || !isActiveDesktop(state) || !membership.IsAuthorisedToAdmit(r.Desk, r.Store, state.ID) {
 		return nil, nil
 	}
 	grant, signed := r.grantOf(state)
@@ -150,7 +151,7 @@ func (r *Replica) grantFromRecoveryKey(text string, invitee record.ID) ([]byte, 
 	if err != nil {
 		return nil, err
 	}
-	sealed, err := desk.SealedAuthority(r.Store)
+	sealed, err := membership.SealedAuthority(r.Store)
 	if err != nil {
 		return nil, err
 	}

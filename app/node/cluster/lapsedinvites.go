@@ -6,6 +6,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/sync/enrol"
 )
@@ -22,7 +23,7 @@ func (r *Replica) hasLapsed(invite enrol.IssuedInvite) bool {
 func (r *Replica) stemsFromLostDevice(invite enrol.IssuedInvite) bool {
 	records := r.Desk.CommittedRecords()
 	method := records.Get(invite.IssuedWith)
-	return method != nil && records.Losses().Revokes(method.Created)
+	return method != nil && membership.KnownLosses(records).Revokes(method.Created)
 }
 
 // lapsingLedger is a ledger that refuses lapsed invitations.

@@ -8,7 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -318,8 +318,8 @@ func (s *Service) Remove(ctx context.Context, id string) error {
 		}
 		return err
 	}
-	revokedVoters := desk.Revocation{Why: reasonRemoved, As: identity.Left}
-	if err := s.replica.Desk.Membership().Revoke(ctx, s.replica.operator(ctx), device, revokedVoters); err != nil {
+	revokedVoters := membership.Revocation{Why: reasonRemoved, As: identity.Left}
+	if err := membership.Revoke(ctx, s.replica.Desk, s.replica.operator(ctx), device, revokedVoters); err != nil {
 		return err
 	}
 	err = s.node.Remove(ctx, device)

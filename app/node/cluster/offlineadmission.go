@@ -6,6 +6,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site/operations"
@@ -110,7 +111,7 @@ func (s *Service) admitOffline(ctx context.Context, a enrol.Admission) error {
 	if err != nil {
 		return err
 	}
-	_, err = r.Desk.Membership().AdmitOffline(ctx, r.Actor(), admission)
+	_, err = membership.AdmitOffline(ctx, r.Desk, r.Actor(), admission)
 	return err
 }
 

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site/storewatch"
@@ -51,25 +52,25 @@ func (r *Replica) isProvisional(device *record.State) bool {
 // VerifyAdmission checks the provisional certificate (DER) of a device that joined without a node, against the committed records in reader
 // at now. It reports false for anything but a genuine provisional certificate. If the cluster does not accept a genuine one, the result's
 // Refusal says why. An error means that the key or the records could not be read.
-func (r *Replica) VerifyAdmission(reader record.Reader, certificate []byte, now time.Time) (desk.OfflineAdmission, bool, error) {
+func (r *Replica) VerifyAdmission(reader record.Reader, certificate []byte, now time.Time) (membership.OfflineAdmission, bool, error) {
 	spare, invalid := r.Trust.Verify(certificate)
 	if invalid != nil || !spare.IsProvisional() {
-		return desk.OfflineAdmission{}, false, nil
+		return membership.OfflineAdmission{}, false, nil
 	}
 	key, err := enrol.PublicKeyIn(certificate)
 	if err != nil {
-		return desk.OfflineAdmission{}, false, err
+		return membership.OfflineAdmission{}, false, err
 	}
-	admission := desk.OfflineAdmission{
-		Device: desk.DeviceInfo{Key: key, Name: spare.Name, Role: identity.RoleDesktop, Site: spare.Site(), Person: spare.Person},
+	admission := membership.OfflineAdmission{
+		Device: membership.DeviceInfo{Key: key, Name: spare.Name, Role: identity.RoleDesktop, Site: spare.Site(), Person: spare.Person},
 		By:     spare.Grant.Person, On: spare.Grant.Device(), Method: string(spare.Grant.Method), Certificate: certificate,
 	}
 	facts, revokedAs, err := r.admissionFacts(reader, spare)
 	if err != nil {
-		return desk.OfflineAdmission{}, false, err
+		return membership.OfflineAdmission{}, false, err
 	}
 	if refusal := enrol.CheckAdmission(spare, facts, now); refusal != nil {
-		admission.Refusal = desk.Revocation{Why: fault.SentenceOf(refusal), As: cmp.Or(revokedAs, identity.Left)}
+		admission.Refusal = membership.Revocation{Why: fault.SentenceOf(refusal), As: cmp.Or(revokedAs, identity.Left)}
 	}
 	return admission, true, nil
 }
@@ -82,12 +83,12 @@ func (r *Replica) admissionFacts(reader record.Reader, spare enrol.Identity) (fa
 	if err != nil || admitter == nil {
 		return facts, "", err
 	}
-	revokedAs, revocationErr := r.Desk.Membership().KnownRevocation(reader, spare.Grant.Device())
+	revokedAs, revocationErr := membership.KnownRevocation(r.Desk, reader, spare.Grant.Device())
 	user, userErr := reader.Committed(spare.Grant.Person)
 	roles, rolesErr := desk.RolesOf(reader, spare.Person)
 	return enrol.AdmissionFacts{
 		AdmitterActive:     revokedAs == "" && user != nil && identity.IsActive(user) && admitter.Ref(identity.FieldPerson) == user.ID,
-		AdmitterAuthorised: r.Desk.Membership().IsAuthorisedToAdmit(reader, admitter.ID),
+		AdmitterAuthorised: membership.IsAuthorisedToAdmit(r.Desk, reader, admitter.ID),
 		AdmitterSites:      identity.SitesOf(admitter),
 		PersonActive:       len(roles) > 0,
 	}, revokedAs, errors.Join(revocationErr, userErr, rolesErr)
@@ -109,7 +110,7 @@ func (r *Replica) acceptsProvisional(spare enrol.Identity) bool {
 	if r.Desk == nil {
 		return false
 	}
-	if revokedAs, err := r.Desk.Membership().KnownRevocation(r.Store, spare.Device); err != nil || revokedAs != "" {
+	if revokedAs, err := membership.KnownRevocation(r.Desk, r.Store, spare.Device); err != nil || revokedAs != "" {
 		return false
 	}
 	state, err := r.Store.Committed(identity.DeviceRecord(spare.Device))
@@ -171,7 +172,7 @@ func (s *Service) registerAdmission(ctx context.Context, certificate []byte) (en
 // recordMissingAdmission saves a system edit that creates the record id of a spare laptop, unless it exists, even tentatively. It reports
 // true in both cases. It reports false, and saves nothing, if the admission is refused and the admitting laptop already has
 // refusedPerAdmitterMax revoked devices.
-func (s *Service) recordMissingAdmission(ctx context.Context, id record.ID, admission desk.OfflineAdmission) (bool, error) {
+func (s *Service) recordMissingAdmission(ctx context.Context, id record.ID, admission membership.OfflineAdmission) (bool, error) {
 	s.admissionMu.Lock()
 	defer s.admissionMu.Unlock()
 	if state, err := s.replica.Store.View(id); err != nil || state != nil {
@@ -187,7 +188,7 @@ func (s *Service) recordMissingAdmission(ctx context.Context, id record.ID, admi
 			return false, err
 		}
 	}
-	_, err := s.replica.Desk.Membership().AdmitOffline(ctx, desk.Actor{}, admission)
+	_, err := membership.AdmitOffline(ctx, s.replica.Desk, desk.Actor{}, admission)
 	return true, err
 }
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 )
@@ -79,7 +79,7 @@ func (r *Replica) renumberingTimes(ctx context.Context) ([]time.Time, error) {
 			return nil, err
 		}
 		for _, change := range slices.Backward(history) {
-			if change.Action == desk.ActionRecover && change.Field == record.FieldFormerNumbers {
+			if change.Action == membership.ActionRecover && change.Field == record.FieldFormerNumbers {
 				times = append(times, change.At.Time())
 				break
 			}

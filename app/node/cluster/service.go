@@ -20,7 +20,7 @@ import (
 	"holdfast/app/device/prefs"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/scheduler"
 	"holdfast/backend/site"
@@ -36,7 +36,7 @@ import (
 )
 
 // The node must be able to ask the decider what an edit has to wait for.
-var _ node.ReadinessChecker = (*desk.Decider)(nil)
+var _ node.ReadinessChecker = leader.Decider{}
 
 // DefaultListen listens on all addresses, on any free port. The port is then kept for later starts.
 const DefaultListen = ":0"
@@ -294,7 +294,8 @@ func (s *Service) startNode(ctx, serviceCtx context.Context) error {
 	}
 	config := node.Config{
 		Stopped: s.lostCommits.Stopped,
-		Store:   s.replica.Store, Decider: s.replica.Desk.Decider(), Device: s.device.ID(),
+		Store:   s.replica.Store, Decider: leader.Decider{Desk: s.replica.Desk, VerifyAdmission: s.replica.VerifyAdmission},
+		Device: s.device.ID(),
 		Dir: s.folder.Path(
 			"raft",
 		), Generation: s.place.Generation, Key: s.folder.Key, Wall: s.wall, Log: s.log,

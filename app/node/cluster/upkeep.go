@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/scheduler"
 )
 
@@ -71,7 +72,7 @@ func (r *Replica) MaintainStore(ctx context.Context, days int) error {
 		}
 	}
 	for _, f := range r.Store.Frontiers() {
-		covered, err := r.Desk.Membership().BackupCoverage(f.Space)
+		covered, err := membership.BackupCoverage(r.Desk, f.Space)
 		if err != nil {
 			return err
 		}

@@ -6,7 +6,7 @@ import (
 
 	"holdfast/app/node/cluster"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site/storewatch"
@@ -28,8 +28,8 @@ func (r *rejoiner) revokeFormerDevice(ctx context.Context, s *cluster.Replica, f
 	}
 	err := awaitRecord(func(*record.State) bool { return !s.HasPendingEditsOf(former) })
 	if err == nil {
-		revocation := desk.Revocation{Why: "Rejoined as " + s.Trust.Device().ID().String(), As: identity.Left}
-		err = s.Desk.Membership().Revoke(timeoutCtx, s.Maintainer(), former, revocation)
+		revocation := membership.Revocation{Why: "Rejoined as " + s.Trust.Device().ID().String(), As: identity.Left}
+		err = membership.Revoke(timeoutCtx, s.Desk, s.Maintainer(), former, revocation)
 	}
 	if err == nil {
 		err = awaitRecord(func(state *record.State) bool { return len(state.Shown(identity.FieldRevoked)) > 0 })

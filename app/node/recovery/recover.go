@@ -9,7 +9,7 @@ import (
 	"holdfast/app/node/cluster"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -181,7 +181,7 @@ func (r *recovery) refound(ctx context.Context, key string, numberGap *uint32) e
 func (r *recovery) openAuthority(key string) error {
 	const op = "program.Recover"
 	p := r.folder
-	sealed, err := desk.SealedAuthority(r.store)
+	sealed, err := membership.SealedAuthority(r.store)
 	if err != nil {
 		return err
 	}

@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/core/diskfile"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/store"
 	"holdfast/sync/backup"
 	"holdfast/sync/enrol"
@@ -214,7 +214,7 @@ func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key e
 // enrolNewDevice issues the new device a node certificate of the backup's cluster, and saves the backup's recovery statements.
 func (r *recovery) enrolNewDevice(ctx context.Context, head *backup.Header, key enrol.RecoveryKey, name string) error {
 	p := r.folder
-	sealed, err := desk.SealedAuthority(r.store)
+	sealed, err := membership.SealedAuthority(r.store)
 	if err != nil {
 		return err
 	}

@@ -29,23 +29,23 @@ func RepeatedErasure(erased, other Past, via Copy) record.Op {
 				last = i
 			}
 		}
-		stale = Past{other.Place, other.History[:last]}.values(func(record.Origin) bool { return true }, false)
+		stale = Past{other.Place, other.History[:last]}.written(func(record.Origin) bool { return true }, false)
 	case !via.IsOriginal:
 		edits := CopyingEdits(erased.Holder, other, via.Step)
-		intact := erased.values(func(record.Origin) bool { return true }, true)
+		intact := erased.written(func(record.Origin) bool { return true }, true)
 		stale = slices.DeleteFunc(
-			other.values(func(by record.Origin) bool { return slices.Contains(edits, by.Edit) }, true),
+			other.written(func(by record.Origin) bool { return slices.Contains(edits, by.Edit) }, true),
 			func(value record.Value) bool { return isAmong(value, intact) },
 		)
 	case via.Step == Split:
-		stale = other.values(func(by record.Origin) bool { return by.At <= erased.Holder.Created.At }, true)
+		stale = other.written(func(by record.Origin) bool { return by.At <= erased.Holder.Created.At }, true)
 	default:
 		return erasureOfEnded(erased, other, via.Step)
 	}
 	switch {
 	case len(stale) == 0, via.Step == RecordMerge && other.Holder.Fields[other.Field].Rule == record.RuleSet:
 		return "" // a survivor's set has members of its own
-	case slices.ContainsFunc(other.Current(), func(value record.Value) bool { return keepsPartOf(value, stale) }):
+	case slices.ContainsFunc(other.Values(), func(value record.Value) bool { return keepsPartOf(value, stale) }):
 		return record.OpRedact
 	}
 	return record.OpRedactSparing
@@ -58,12 +58,12 @@ func erasureOfEnded(erased, ended Past, step Step) record.Op {
 	wasCopied := step != RecordMerge || slices.ContainsFunc(erased.History, func(row record.Change) bool {
 		return row.Field == erased.Field && slices.Contains(edits, row.Edit) && row.To.IsErased()
 	})
-	isOutOfUse := func(value record.Value) bool { return !slices.ContainsFunc(erased.Current(), value.Equal) }
+	isOutOfUse := func(value record.Value) bool { return !slices.ContainsFunc(erased.Values(), value.Equal) }
 	switch {
 	case !wasCopied:
-	case slices.ContainsFunc(ended.Current(), isOutOfUse):
+	case slices.ContainsFunc(ended.Values(), isOutOfUse):
 		return record.OpRedact
-	case len(ended.values(func(record.Origin) bool { return true }, false)) > 0:
+	case len(ended.written(func(record.Origin) bool { return true }, false)) > 0:
 		return record.OpRedactSparing
 	}
 	return ""
@@ -97,8 +97,8 @@ func FormerSurvivors(r record.Reader, of Past) (copies []Copy) {
 	return copies
 }
 
-// values returns the unerased values that some edits have written to the field, and with withCurrent also those that only the record has.
-func (p Past) values(isWanted func(record.Origin) bool, withCurrent bool) (values []record.Value) {
+// written returns the unerased values that some edits have written to the field, and with withCurrent also those that only the record has.
+func (p Past) written(isWanted func(record.Origin) bool, withCurrent bool) (values []record.Value) {
 	for _, row := range p.History {
 		if row.Field == p.Field && row.Commit > 0 && row.Action != record.ActionRedact &&
 			isWanted(record.Origin{Edit: row.Edit, At: row.At}) {
@@ -118,9 +118,9 @@ func (p Past) values(isWanted func(record.Origin) bool, withCurrent bool) (value
 	return slices.DeleteFunc(values, isEmptyOrErased)
 }
 
-// Current returns the unerased values that the field has now, also those in conflict.
-func (p Place) Current() (values []record.Value) {
-	return Past{Place: p}.values(func(record.Origin) bool { return true }, true)
+// Values returns the unerased values that the field has now, also those in conflict.
+func (p Place) Values() (values []record.Value) {
+	return Past{Place: p}.written(func(record.Origin) bool { return true }, true)
 }
 
 func isEmptyOrErased(value record.Value) bool { return len(value) == 0 || value.IsErased() }

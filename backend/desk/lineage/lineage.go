@@ -170,3 +170,14 @@ func read(r record.Reader, id record.ID) *record.State {
 func contains(states []*record.State, wanted *record.State) bool {
 	return slices.ContainsFunc(states, func(state *record.State) bool { return state.ID == wanted.ID })
 }
+
+// SeenAfterCopy translates what the author of m saw of a record to the next one, in which it continues. Its creation stands for the
+// values that were copied, so a value that was set there since is not overwritten.
+func SeenAfterCopy(old, next *record.State, m *record.Mutation) []record.EditID {
+	// An erasure has replaced the origin, and must be recognised in the copy.
+	sawLastValue := slices.Contains(m.Seen, old.Origin(m.Field).Edit) || old.Shown(m.Field).IsErased()
+	if (m.Op == record.OpSet || m.Op == record.OpText) && sawLastValue {
+		return []record.EditID{next.Created.Edit}
+	}
+	return nil
+}

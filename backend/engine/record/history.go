@@ -93,9 +93,9 @@ func (h *historyBuilder) addRejectedRows() {
 }
 
 // addMutationRows adds a history row with the old and new value for a mutation and for each field in its With, and remembers the new values
-// for later rows. Unknown operations and mutations that resolve parked edits get no row.
+// for later rows. Unknown operations and mutations that resolve parked edits get no row, and nor do those that were passed on.
 func (h *historyBuilder) addMutationRows(m *Mutation) {
-	if !isKnownOp(m.Op) || resolvesParkedEdit(m) {
+	if !isKnownOp(m.Op) || resolvesParkedEdit(m) || h.wasPassedOn(m) {
 		return
 	}
 	c := h.newRow(m)
@@ -130,6 +130,15 @@ func (h *historyBuilder) addMutationRows(m *Mutation) {
 		with := Mutation{Op: OpSet, Record: m.Record, Field: pair.Field, Value: pair.Value, By: m.By, On: m.On}
 		h.addMutationRows(&with)
 	}
+}
+
+// wasPassedOn reports whether the leader wrote a mutation's value to a record that the edit does not name, which then has the row.
+func (h *historyBuilder) wasPassedOn(m *Mutation) bool {
+	return h.outcome != nil && (m.Op == OpSet || m.Op == OpText) && h.writtenField(m.Record, m.Field) == nil &&
+		slices.ContainsFunc(h.outcome.Writes, func(w Write) bool {
+			return w.Field == m.Field &&
+				!slices.ContainsFunc(h.edit.Mutations, func(other Mutation) bool { return other.Record == w.Record })
+		})
 }
 
 // FieldOvertakenStatus is the field of a history row for a transition that changed nothing, because another edit came first. Whoever
@@ -263,6 +272,9 @@ func (h *historyBuilder) addRowsForWrite(w *Write) {
 	switch w.State.Rule {
 	case RuleList:
 		for _, item := range w.State.Items {
+			if h.edit.Action == ActionRedact { // the entry keeps what somebody else had added, and is no erasure
+				c.Author, c.Action = item.Author, "edit"
+			}
 			if c.To = item.Value; !h.isAppendedByEdit(w.Record, item.ID) {
 				h.add(w.Record, c)
 			}

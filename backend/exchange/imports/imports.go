@@ -25,6 +25,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/priority"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -80,7 +81,7 @@ type Config struct {
 	// Choices returns the options of a choice field.
 	Choices func(kind, field string) []site.Choice
 	// Predict returns what the Raft cluster would do with an import's edit. newTeams are those that the import creates earlier.
-	Predict func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error)
+	Predict func(draft record.Draft, newTeams ...record.ID) (leader.Prediction, error)
 	// ValidateInput fails with fault.Invalid if a person could not enter the values of an edit.
 	ValidateInput func(context.Context, record.Draft) error
 	// DefaultRestriction returns the team to which the configuration would restrict a record after the mutations, or nil.

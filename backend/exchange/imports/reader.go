@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/visibility"
 	"holdfast/backend/exchange"
@@ -23,10 +23,10 @@ func (im *Imports) forRequest(ctx context.Context) *Imports {
 		filter = filter.WithoutNotes(all.Kinds())
 	}
 	own.Store = readersStore{all.Store, filter}
-	own.Predict = func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error) {
+	own.Predict = func(draft record.Draft, newTeams ...record.ID) (leader.Prediction, error) {
 		for i, m := range draft.Mutations {
 			if (i == 0 || m.Record != draft.Mutations[i-1].Record) && filter.HidesID(m.Record) {
-				return desk.Prediction{Refusal: recordHidden}, nil
+				return leader.Prediction{Refusal: recordHidden}, nil
 			}
 		}
 		return all.Predict(draft, newTeams...)

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 )
@@ -31,7 +31,7 @@ func (im *Imports) forJob(j *job) (*Imports, *runStore) {
 		}
 	}
 	own.Store = store
-	own.Predict = func(draft record.Draft, newTeams ...record.ID) (desk.Prediction, error) {
+	own.Predict = func(draft record.Draft, newTeams ...record.ID) (leader.Prediction, error) {
 		store.undone.Redirect(&exchange.Item{Mutations: draft.Mutations}) // an inventory is validated before its source returns it
 		return im.config.Predict(draft, newTeams...)
 	}

@@ -14,6 +14,9 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/membership"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
@@ -52,7 +55,7 @@ var routes = []route{
 
 // borrowedActions are labels of the system's edits, which a client can choose too.
 var borrowedActions = []string{
-	"automate", "recur", "directory", "mail", desk.ActionArrive, desk.ActionFulfil, desk.ActionAdvance, desk.ActionReassign,
+	"automate", "recur", "directory", "mail", desk.ActionArrive, desk.ActionFulfil, approvals.ActionAdvance, desk.ActionReassign,
 	desk.ActionReroute, desk.ActionAccess, desk.ActionUpsert, desk.ActionFound, desk.ActionStartWork, desk.ActionInheritRestriction,
 }
 
@@ -71,8 +74,10 @@ func newOffice(t *testing.T) *office {
 	for i, role := range o.Rules.Policy.Roles() {
 		person := o.plant(identity.Person, add("roles", record.Text(role.Key))).ID
 		o.roles, o.people[role.Key] = append(o.roles, role.Key), person
-		device := desk.DeviceInfo{Key: o.DeviceKey(fmt.Sprint(i)), Name: role.Key, Role: identity.RoleDesktop, Site: "LYO", Person: person}
-		_, err := o.Membership().Admit(t.Context(), device, role.Key, false)
+		device := membership.DeviceInfo{
+			Key: o.DeviceKey(fmt.Sprint(i)), Name: role.Key, Role: identity.RoleDesktop, Site: "LYO", Person: person,
+		}
+		_, err := membership.Admit(t.Context(), o.Harness.Desk, device, role.Key, false)
 		desktest.Must(t, err)
 	}
 	o.hr = o.plant(identity.Team, add("members", record.Ref(desktest.Ben)), set(identity.FieldHoldsRestricted, record.Flag(true))).ID
@@ -295,7 +300,7 @@ func TestAnAdministratorCannotApplyATechniciansImportAsAMigration(t *testing.T) 
 		}
 		draft := record.Draft{Space: a.target.Space, Author: o.people[a.role], Action: "import"}
 		draft.Mutations = o.mutationsOf(a.target, a.changes...)
-		if _, err := o.RetryDrafts(desktest.Admin, []*record.Edit{o.Seal(draft)}); !fault.Is(err, fault.Forbidden) {
+		if _, err := offline.RetryDrafts(o.Harness.Desk, desktest.Admin, []*record.Edit{o.Seal(draft)}); !fault.Is(err, fault.Forbidden) {
 			t.Errorf("applying %s gives %v", a.name, err)
 		}
 	}

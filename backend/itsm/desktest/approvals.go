@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/service/approval"
@@ -16,8 +18,8 @@ func WithApprovers(t *testing.T, quorum approval.Quorum) *Harness {
 	t.Helper()
 	h := New(t)
 	for device, person := range map[string]record.ID{"c": Cleo, "d": Dora} {
-		facts := desk.DeviceInfo{Key: h.DeviceKey(device), Name: device, Role: identity.RoleDesktop, Site: "LYO", Person: person}
-		if _, err := h.Membership().Admit(t.Context(), facts, device, false); err != nil {
+		facts := membership.DeviceInfo{Key: h.DeviceKey(device), Name: device, Role: identity.RoleDesktop, Site: "LYO", Person: person}
+		if _, err := membership.Admit(t.Context(), h.Desk, facts, device, false); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -61,7 +63,7 @@ func (h *Harness) NewFormRequest() record.ID {
 // CastVote approves or rejects a record as a person on a device.
 func (h *Harness) CastVote(device string, person, id record.ID, yes bool, reason string) error {
 	defer h.SwitchDevice(device)()
-	_, err := h.Approvals().Vote(h.T.Context(), desk.Actor{Person: person, Site: "LYO"}, id, desk.Ballot{Yes: yes, Reason: reason})
+	_, err := approvals.Vote(h.T.Context(), h.Desk, desk.Actor{Person: person, Site: "LYO"}, id, approvals.Ballot{Yes: yes, Reason: reason})
 	return err
 }
 

@@ -16,6 +16,10 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/leader"
+	"holdfast/backend/desk/membership"
+	"holdfast/backend/desk/parts"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -107,7 +111,7 @@ func (h *Harness) View(id record.ID) (*record.State, error) {
 
 // Append routes and seals the drafts as edits of the current device, decides each at once and stores the results in Outcomes and States.
 func (h *Harness) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
-	drafts, positions, err := desk.StoreRouter(h.Desk)(drafts)
+	drafts, positions, err := restriction.StoreRouter(h.Desk)(drafts)
 	if err != nil {
 		return nil, err
 	}
@@ -236,21 +240,22 @@ func New(t *testing.T) *Harness {
 		sequence: map[string]uint64{}, previous: map[string]record.Hash{}, Clock: time.Date(2026, 3, 10, 9, 0, 0, 0, time.UTC),
 	}
 	h.Rules = &desk.Rulebook{Workflows: loaded.Workflows, Priorities: loaded.Priorities, Policy: loaded.Policy, Choices: choicesOf(loaded)}
-	h.Desk, err = desk.New(desk.Config{
+	h.Desk, err = parts.NewDesk(desk.Config{
 		Store: h, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return h.Rules }, NewID: uuid.NewV7,
 		Log: slog.New(slog.DiscardHandler), Backlinks: h.Backlinks, Having: h.having, Now: func() time.Time { return h.Clock },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = h.Membership().Found(t.Context(), desk.Founding{
+	_, err = membership.Found(t.Context(), h.Desk, membership.Founding{
 		SiteName: "Lyon", SiteCode: "LYO", Person: Ana, PersonName: "Ana", DeviceName: "laptop", Device: h.DeviceKey("a"),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = h.Membership().Admit(
-		t.Context(), desk.DeviceInfo{Key: h.DeviceKey("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: Ben},
+	_, err = membership.Admit(
+		t.Context(), h.Desk,
+		membership.DeviceInfo{Key: h.DeviceKey("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: Ben},
 		"Ben", false,
 	)
 	if err != nil {
@@ -307,4 +312,16 @@ func (h *Harness) OnDevice(device string, do func()) {
 	h.Device = device
 	defer func() { h.Device = before }()
 	do()
+}
+
+// Decider returns the leader's decider for the harness's desk.
+func (h *Harness) Decider() leader.Decider { return leader.Decider{Desk: h.Desk} }
+
+// ExpectNoEffect checks that the latest edit was committed without effect, and that the record has a status.
+func (h *Harness) ExpectNoEffect(id record.ID, status string) {
+	h.T.Helper()
+	h.Expect(record.Applied, "")
+	if len(h.LastOutcome().Writes) > 0 || h.States[id].Shown("status").AsText() != status {
+		h.T.Errorf("it was not passed over: %d writes, and it is %s", len(h.LastOutcome().Writes), h.States[id].Shown("status").AsText())
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
 )
@@ -55,7 +56,7 @@ func TestApplyingAColleaguesValueReplacesOnesOwn(t *testing.T) {
 		Space: seen.Space, Author: desktest.Ben, Action: "edit", Mutations: []record.Mutation{seen.SetMutation("title", record.Text("B"))},
 	})
 	h.MustEdit(desktest.Admin, seen.ID, seen.SetMutation("title", record.Text("A")))
-	_, err := h.Retry(t.Context(), desktest.Admin, []*record.Edit{parked})
+	_, err := offline.Retry(t.Context(), h.Desk, desktest.Admin, []*record.Edit{parked})
 	if values := h.States[seen.ID].Fields["title"].Values; err != nil || len(values) != 1 || values[0].Value.AsText() != "B" {
 		t.Errorf("the titles are %v: %v", values, err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
 )
@@ -169,10 +170,10 @@ func (j *judge) decide(edit *record.Edit) {
 	case isParked:
 		j.checkConflictIsNeeded(a, before, informed, outcome.Reason)
 		j.parked = append(j.parked, a)
-		if _, waits := desk.WaitsWith(outcome.Reason); !waits {
+		if _, waits := offline.WaitsWith(outcome.Reason); !waits {
 			j.conflicts++
 		}
-		j.lostDecision[a.by] = j.lostDecision[a.by] || desk.IsConcurrentDecision(outcome.Reason)
+		j.lostDecision[a.by] = j.lostDecision[a.by] || offline.IsConcurrentDecision(outcome.Reason)
 	case s.isStart(a):
 	case (is == a.to || s.isStart(action{from: a.to, to: is})) && has(after, a):
 		j.knows[a.by] = len(j.decisions)
@@ -206,7 +207,7 @@ func (j *judge) checkConflictIsNeeded(a action, state *record.State, informed bo
 	s, status, reason := j.subject, state.Text(j.subject.status), why.Sentence
 	switch {
 	case j.hasConflict(a.by):
-		if desk.IsConcurrentDecision(why) && j.lostDecision[a.by] {
+		if offline.IsConcurrentDecision(why) && j.lostDecision[a.by] {
 			j.r.Fatalf("%v follows a lost decision, but is a conflict of its own", a)
 		}
 	case slices.ContainsFunc(j.decisions, func(b action) bool { return informed && b.by != a.by && b.edit.Time > a.edit.Time }):
@@ -234,7 +235,7 @@ func (o *office) settleInEveryWay(r *rapid.T, s subject, a action) {
 		}
 		return o.States[s.id]
 	}
-	if _, notOffered := a.by.Retry(o.T.Context(), a.by.actor, []*record.Edit{a.edit}); notOffered == nil {
+	if _, notOffered := offline.Retry(o.T.Context(), a.by.Desk, a.by.actor, []*record.Edit{a.edit}); notOffered == nil {
 		state := settle("applying")
 		machine, _ := o.Workflow(s.kind.Name)
 		_, _, asks := machine.Decision(state.Text(s.status))

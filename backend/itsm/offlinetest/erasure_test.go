@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
 )
@@ -66,7 +67,7 @@ func TestErasedTextNeverReturns(t *testing.T) {
 			r.Fatal("the addition is lost")
 		}
 		if len(parked) > 0 {
-			_, _ = l.Retry(t.Context(), l.actor, parked) // it may be refused, but must not restore the text
+			_, _ = offline.Retry(t.Context(), l.Desk, l.actor, parked) // it may be refused, but must not restore the text
 			o.reconnect(l.takeEdits())
 		}
 		if bytes.Contains(bytes.ToLower(record.EncodeState(o.States[s.id])), bytes.ToLower([]byte(secret))) {

@@ -12,6 +12,8 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
+	"holdfast/backend/desk/parts"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm"
@@ -31,10 +33,12 @@ type laptop struct {
 // admit enrols an administrator with a laptop.
 func admit(leader *desktest.Harness, name string) *laptop {
 	l := &laptop{leader: leader, name: name, actor: desk.Actor{Person: desktest.NewID(leader.T), Site: "LYO"}, rules: leader.Rules}
-	device := desk.DeviceInfo{Key: leader.DeviceKey(name), Name: name, Role: identity.RoleDesktop, Site: "LYO", Person: l.actor.Person}
-	_, err := leader.Membership().Admit(leader.T.Context(), device, name, true)
+	device := membership.DeviceInfo{
+		Key: leader.DeviceKey(name), Name: name, Role: identity.RoleDesktop, Site: "LYO", Person: l.actor.Person,
+	}
+	_, err := membership.Admit(leader.T.Context(), leader.Desk, device, name, true)
 	desktest.Must(leader.T, err)
-	l.Desk, err = desk.New(desk.Config{
+	l.Desk, err = parts.NewDesk(desk.Config{
 		Store: l, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return l.rules }, NewID: uuid.NewV7,
 		Tentative: func(record.ID) []*record.Edit { return l.tentative }, Log: slog.New(slog.DiscardHandler),
 		Backlinks: leader.Backlinks, Now: func() time.Time { return leader.Clock },

@@ -8,6 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
 )
@@ -64,8 +66,8 @@ func (o *office) checkRetirement(r *rapid.T, s subject) {
 			continue
 		}
 		author := o.laptops[1-first]
-		_, err := author.Retry(o.T.Context(), author.actor, parked)
-		if author == colleague && o.Approvals().IsOrder(o.States[s.id]) {
+		_, err := offline.Retry(o.T.Context(), author.Desk, author.actor, parked)
+		if author == colleague && approvals.IsOrder(o.Harness.Desk, o.States[s.id]) {
 			if err == nil {
 				r.Fatal("a request that was submitted for approval meanwhile is merged into an incident")
 			}
@@ -91,5 +93,5 @@ func TestAVoteOnARequestThatWasMergedMeanwhileIsParked(t *testing.T) {
 	h.MustEdit(desktest.Admin, id, offline.SetMutation("merged_into", record.Ref(repeated)))
 	h.Tentative = map[record.ID]*record.State{id: offline}
 	desktest.Must(t, h.CastVote("d", desktest.Dora, id, false, "Too expensive"))
-	h.Expect(record.Parked, string(desk.RoundClosed))
+	h.Expect(record.Parked, string(approvals.RoundClosed))
 }

@@ -11,6 +11,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/itsm/desktest"
@@ -75,7 +76,7 @@ func (o *office) reconnect(edits []*record.Edit) (parked []*record.Edit, conflic
 		if outcome.Result == record.Parked {
 			parked = append(parked, edit)
 		}
-		if _, waits := desk.WaitsWith(outcome.Reason); !waits && outcome.Result != record.Applied && outcome.Result != record.Merged {
+		if _, waits := offline.WaitsWith(outcome.Reason); !waits && outcome.Result != record.Applied && outcome.Result != record.Merged {
 			conflicts++
 		}
 	}
@@ -108,12 +109,12 @@ func (o *office) checkSettling(r *rapid.T, s scene, l *laptop, parked []*record.
 			r.Fatal("a part of the action still waits")
 		}
 	}
-	drafts, err := l.DismissDrafts(l.actor, parked)
+	drafts, err := offline.DismissDrafts(l.Desk, l.actor, parked)
 	l.tentative = l.seal(drafts)
 	if settle(err); s.result() != kept {
 		r.Fatalf("dismissing gives %s", s.result())
 	}
-	_, err = l.Retry(o.T.Context(), l.actor, parked)
+	_, err = offline.Retry(o.T.Context(), l.Desk, l.actor, parked)
 	settle(err)
 	for id, values := range desk.ValuesSetBy(parked[0].Mutations) {
 		if state := o.States[id]; state == nil || !has(state, action{values: values}) {

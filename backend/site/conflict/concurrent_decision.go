@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/engine/workflow"
@@ -35,8 +36,8 @@ type metDecision struct {
 // several records, it takes the one that was decided last.
 func decisionMetBy(v *Reviewer, action parked.Action) (newest *metDecision, err error) {
 	cause := action.Cause()
-	if desk.MetReply(cause.Outcome.Reason) ||
-		!desk.IsConcurrentDecision(cause.Outcome.Reason) && parked.ReasonCode(cause) != record.ReasonClaimed {
+	if offline.MetReply(cause.Outcome.Reason) ||
+		!offline.IsConcurrentDecision(cause.Outcome.Reason) && parked.ReasonCode(cause) != record.ReasonClaimed {
 		return nil, nil
 	}
 	for _, id := range parked.EditedRecords(cause.Edit) {
@@ -72,8 +73,8 @@ func decisionMetBy(v *Reviewer, action parked.Action) (newest *metDecision, err 
 // findMerge finds the fields of both sides and reports true if one of them is a merge.
 func (d *metDecision) findMerge(v *Reviewer, cause store.ParkedEdit) bool {
 	rules := v.Desk.RulesOf(d.kind.Name)
-	own, other := []string{rules.MergeField}, v.Desk.DecisionMissedByMerge(d.state, cause.Edit)
-	if desk.MetMerge(cause.Outcome.Reason) && len(d.state.Shown(rules.MergeField)) > 0 {
+	own, other := []string{rules.MergeField}, offline.DecisionMissedByMerge(v.Desk, d.state, cause.Edit)
+	if offline.MetMerge(cause.Outcome.Reason) && len(d.state.Shown(rules.MergeField)) > 0 {
 		own, other = rules.Together, own
 		if status := site.StateField(d.kind); len(d.wanted[status]) > 0 {
 			own = []string{status}
@@ -96,7 +97,7 @@ func (d *metDecision) findMerge(v *Reviewer, cause store.ParkedEdit) bool {
 
 // findPeriod finds the fields of both sides and reports true if they are the two ends of a period that the action would reverse.
 func (d *metDecision) findPeriod(cause store.ParkedEdit) bool {
-	ownName, otherName := desk.ReversedFields(cause.Outcome.Reason)
+	ownName, otherName := offline.ReversedFields(cause.Outcome.Reason)
 	own, _ := d.kind.Field(ownName)
 	other, isKnown := d.kind.Field(otherName)
 	if !isKnown || len(d.wanted[ownName]) == 0 {

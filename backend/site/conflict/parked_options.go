@@ -7,6 +7,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -35,7 +37,7 @@ type CorrectableField struct {
 // finalReasons are those which only the leader checks, and for which it would park an edit again.
 var finalReasons = []string{
 	record.ReasonPoison, record.ReasonMisfit, record.ReasonExists, record.ReasonWrongSpace, record.ReasonNothing,
-	string(desk.RoundClosed), desk.ReasonApplied, "not_a_move", "not_system",
+	string(approvals.RoundClosed), offline.ReasonApplied, "not_a_move", "not_system",
 }
 
 // correctableRefusals are those that other values can overcome.
@@ -47,7 +49,7 @@ func dryRunApply(ctx context.Context, v *Reviewer, action parked.Action, correct
 	if cause := action.Cause(); parked.ReasonCode(cause) == desk.ReasonTeamReviews {
 		return fault.New(fault.Conflict, op, reasonView(v, cause).Sentence)
 	}
-	drafts, err := v.Desk.RetryDrafts(v.Actor, action.Edits(), corrections...)
+	drafts, err := offline.RetryDrafts(v.Desk, v.Actor, action.Edits(), corrections...)
 	if err != nil {
 		return err
 	}
@@ -55,7 +57,7 @@ func dryRunApply(ctx context.Context, v *Reviewer, action parked.Action, correct
 	if slices.Contains(finalReasons, parked.ReasonCode(cause)) {
 		return fault.New(fault.Conflict, op, reasonView(v, cause).Sentence)
 	}
-	if first, waits := desk.WaitsWith(cause.Outcome.Reason); waits {
+	if first, waits := offline.WaitsWith(cause.Outcome.Reason); waits {
 		if edit, _ := v.Store.Edit(first); edit == nil { // an erased edit cannot be decoded
 			return fault.New(fault.Conflict, op, i18n.T(
 				"api.actionIncomplete", "Another part of this action is not available here. Ask its author to apply it.",
@@ -68,7 +70,7 @@ func dryRunApply(ctx context.Context, v *Reviewer, action parked.Action, correct
 // parkedOptions tries each way of settling an action. It recommends neither of two people's decisions, and dismissing only for what a
 // compromised device has sent.
 func parkedOptions(ctx context.Context, v *Reviewer, action parked.Action) (*ParkedOptions, error) {
-	_, keepRefusal := v.Desk.DismissDrafts(v.Actor, action.AllEdits())
+	_, keepRefusal := offline.DismissDrafts(v.Desk, v.Actor, action.AllEdits())
 	refusal := dryRunApply(ctx, v, action)
 	options := &ParkedOptions{Keep: keepRefusal == nil, Apply: refusal == nil, Untrusted: parked.IsQuarantined(action.Cause())}
 	if refusal != nil {
@@ -82,8 +84,8 @@ func parkedOptions(ctx context.Context, v *Reviewer, action parked.Action) (*Par
 	switch {
 	case options.Untrusted:
 		options.Recommended = "keep"
-	case desk.IsConcurrentDecision(action.Cause().Outcome.Reason), parked.ReasonCode(action.Cause()) == desk.ReasonDismissed:
-	case parked.ReasonCode(action.Cause()) == record.ReasonLifted, parked.ReasonCode(action.Cause()) == desk.ReasonUnseenEntries:
+	case offline.IsConcurrentDecision(action.Cause().Outcome.Reason), parked.ReasonCode(action.Cause()) == offline.ReasonDismissed:
+	case parked.ReasonCode(action.Cause()) == record.ReasonLifted, parked.ReasonCode(action.Cause()) == offline.ReasonUnseenEntries:
 	case options.Apply:
 		options.Recommended = "apply"
 	case len(options.Form) > 0:
@@ -108,7 +110,7 @@ func subjectOf(v *Reviewer, action parked.Action) (*record.State, *record.Kind, 
 // correctionForm returns the fields that an action sets in its record, with their final values, and those that it now lacks.
 func correctionForm(v *Reviewer, action parked.Action, state *record.State, kind *record.Kind, refusal error) []CorrectableField {
 	first := action.Parts[0].Edit
-	values := desk.ValuesSetBy(v.Desk.WithShownAmounts(state, action.AsOneEdit().Mutations))[state.ID]
+	values := desk.ValuesSetBy(offline.WithShownAmounts(v.Desk, state, action.AsOneEdit().Mutations))[state.ID]
 	valueOf := func(name string) record.Value {
 		if value, isSet := values[name]; value.IsErased() {
 			return nil
@@ -120,9 +122,9 @@ func correctionForm(v *Reviewer, action parked.Action, state *record.State, kind
 	required := append(v.Desk.RequiredByTransitions(state, first, valueOf), desk.MissingFieldsOf(refusal)...)
 	lasting := values
 	if !fault.Is(refusal, desk.NotAChoice) { // an invalid value has to be corrected even if the action clears it again
-		lasting = desk.ValuesSetBy(v.Desk.WithoutExpiredReasons(action.AsOneEdit().Mutations))[state.ID]
+		lasting = desk.ValuesSetBy(offline.WithoutExpiredReasons(v.Desk, action.AsOneEdit().Mutations))[state.ID]
 	}
-	_, otherEnd := desk.ReversedFields(action.Cause().Outcome.Reason)
+	_, otherEnd := offline.ReversedFields(action.Cause().Outcome.Reason)
 	var form []CorrectableField
 	for _, field := range kind.Fields {
 		_, isSet := lasting[field.Name]

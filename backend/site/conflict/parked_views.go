@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/erasure"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/site"
@@ -60,11 +63,11 @@ func OpenActionView(ctx context.Context, v *Reviewer, action parked.Action) (Par
 	if view.Options, err = parkedOptions(ctx, v, action); err != nil {
 		return view, err
 	}
-	if slices.ContainsFunc(action.Edits(), v.Desk.MayRepeatErased) { // until the leader has erased that copy too
+	if erasure.MayRepeatErased(v.Desk, action.Edits()...) { // until the leader has erased that copy too
 		view.Texts, view.Proposed, view.Options.Form, view.Options.Replies = []TypedText{}, nil, nil, nil
 		return view, nil
 	}
-	if view.Reason.Code == string(desk.SubjectChanged) || view.Reason.Code == string(desk.RoundClosed) {
+	if view.Reason.Code == string(desk.SubjectChanged) || view.Reason.Code == string(approvals.RoundClosed) {
 		view.Changed, err = v.EditsSinceDecision(ctx, action.Subject(), view.Record.Kind, action.Cause().Edit)
 		return view, err
 	}
@@ -86,9 +89,9 @@ func previewWhereItApplies(v *Reviewer, action parked.Action, view *ParkedEdit) 
 	if old == nil {
 		return err
 	}
-	state, whole, err := v.Desk.FollowMove(old, action.AsOneEdit())
-	lasting := v.Desk.WithoutExpiredReasons(v.Desk.WithoutDocuments(whole.Mutations))
-	undone, cleared := v.Desk.Reinstatement(state, whole), v.Desk.ReasonsClearedBy(state, lasting)
+	state, whole, err := offline.FollowRecord(v.Desk, old, action.AsOneEdit())
+	lasting := offline.WithoutExpiredReasons(v.Desk, offline.WithoutDocuments(v.Desk, whole.Mutations))
+	undone, cleared := offline.Reinstatement(v.Desk, state, whole), offline.ReasonsClearedBy(v.Desk, state, lasting)
 	if err == nil && (state != old || len(undone)+len(cleared) > 0) {
 		whole.Mutations = slices.Concat(undone, lasting, cleared)
 		view.Proposed, err = proposedValues(v, whole, false)
@@ -99,7 +102,7 @@ func previewWhereItApplies(v *Reviewer, action parked.Action, view *ParkedEdit) 
 // actionView returns the JSON form of a parked action with its reason, values, texts and files.
 func actionView(v *Reviewer, action parked.Action) (view ParkedEdit, err error) {
 	first, whole := action.Parts[0].Edit, action.AsOneEdit()
-	whole.Mutations = v.Desk.WithoutDocuments(whole.Mutations)
+	whole.Mutations = offline.WithoutDocuments(v.Desk, whole.Mutations)
 	typed := first
 	if delivery, delivered := record.DeliveryIn(typed.Mutations); delivered { // a node has only saved it again
 		typed = delivery.AsOriginal(typed)
@@ -129,7 +132,7 @@ func actionView(v *Reviewer, action parked.Action) (view ParkedEdit, err error) 
 		view.Edits = append(view.Edits, edit.ID.String())
 	}
 	if view.Kept { // the record's notes have the texts that are left out
-		whole.Mutations = v.Desk.WithoutExpiredReasons(whole.Mutations)
+		whole.Mutations = offline.WithoutExpiredReasons(v.Desk, whole.Mutations)
 		view.Texts = typedTexts(v, whole)
 		markKeptTexts(state, view.Texts)
 	}

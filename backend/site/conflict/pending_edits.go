@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/site"
@@ -118,7 +119,7 @@ func (s settler) discard(ctx context.Context, op string, ids []record.EditID) er
 		}
 		edits = append(edits, edit)
 	}
-	if err := s.Desk.GiveUp(ctx, s.Actor, edits); err != nil {
+	if err := offline.GiveUp(ctx, s.Desk, s.Actor, edits); err != nil {
 		return err
 	}
 	for _, id := range ids {

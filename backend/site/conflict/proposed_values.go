@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -56,7 +57,7 @@ func proposedValues(v *Reviewer, edit *record.Edit, isApplied bool) ([]ProposedV
 	for _, id := range parked.EditedRecords(edit) {
 		if state, _ := v.Store.View(id); state != nil { // the loop below reports an error
 			if currencies[id] = v.Desk.CurrencyFor(state); !isApplied {
-				mutations = v.Desk.WithShownAmounts(state, mutations)
+				mutations = offline.WithShownAmounts(v.Desk, state, mutations)
 			}
 		}
 	}

@@ -8,6 +8,8 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/site"
@@ -30,7 +32,7 @@ func appliedEdit(v *Reviewer, action parked.Action, settledBy map[record.EditID]
 		if settling == nil {
 			settling, _ = v.Store.Edit(by.ID)
 		}
-		if settling != nil && desk.SettlesFollowedEdit(settling) {
+		if settling != nil && offline.SettlesFollowedEdit(settling) {
 			if settling, _ = v.Store.Edit(settling.First); settling != nil {
 				records = append(records, parked.EditedRecords(settling)...)
 			}
@@ -49,7 +51,7 @@ func appliedEdit(v *Reviewer, action parked.Action, settledBy map[record.EditID]
 			}
 		}
 	}
-	applied.Mutations = v.Desk.WithoutDocuments(applied.Mutations)
+	applied.Mutations = offline.WithoutDocuments(v.Desk, applied.Mutations)
 	return applied
 }
 
@@ -107,7 +109,7 @@ func mayHoldWithdrawnContent(ctx context.Context, v *Reviewer, p store.ParkedEdi
 			return true, err
 		}
 	}
-	return parked.ReasonCode(p) == desk.ReasonErased, nil
+	return parked.ReasonCode(p) == erasure.ReasonErased, nil
 }
 
 // SettledConflicts is a page of the parked actions that were applied or dismissed, the last settled first.

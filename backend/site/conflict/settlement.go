@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 	"holdfast/backend/site/parked"
@@ -103,11 +104,11 @@ func (s settler) apply(ctx context.Context, action parked.Action, values map[str
 	if err := dryRunApply(ctx, s.Reviewer, action, corrections...); err != nil {
 		return err
 	}
-	dismissals, err := s.Desk.DismissDrafts(s.Actor, action.Superseded)
+	dismissals, err := offline.DismissDrafts(s.Desk, s.Actor, action.Superseded)
 	if err != nil {
 		return err
 	}
-	if _, err := s.Desk.Retry(ctx, s.Actor, action.EditsWith(corrections), corrections...); err != nil {
+	if _, err := offline.Retry(ctx, s.Desk, s.Actor, action.EditsWith(corrections), corrections...); err != nil {
 		return err
 	}
 	return s.Save(ctx, action, dismissals)

@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -78,15 +79,15 @@ func isRevoked(device *record.State) bool {
 // genericDelays lists the work that waits for a leader and belongs to no ITSM area. It counts tentative edits, provisional numbers,
 // provisional approval decisions and uncommitted spare laptops, and names automation, publishing and invitations without a count.
 func genericDelays(r *Backlog) ([]site.Delay, error) {
-	var numbers, approvals int
+	var numbers, decisions int
 	for _, state := range r.TentativeRecords() {
 		if r.Provisional(state) != "" && state.Text(trait.FieldNumber) == "" {
 			numbers++
 		}
-		status := r.Desk.Approvals().ApprovalOf(state, r.Person)
+		status := approvals.Of(r.Desk, state, r.Person)
 		if status != nil && status.Provisional && (!status.Open || status.Result.Outcome != approval.Waiting) ||
-			r.Desk.Approvals().HasProvisionalDirectDecision(state) {
-			approvals++
+			approvals.HasProvisionalDirectDecision(r.Desk, state) {
+			decisions++
 		}
 	}
 	devices, err := r.ProvisionalDevices()
@@ -94,7 +95,7 @@ func genericDelays(r *Backlog) ([]site.Delay, error) {
 	return []site.Delay{
 		{Key: "edits", Label: i18n.T("api.delayEdits", "Edits that are waiting for a node"), Count: new(r.PendingCount())},
 		{Key: "numbers", Label: i18n.T("api.delayNumbers", "Records with a provisional number"), Count: &numbers},
-		{Key: "approvals", Label: i18n.T("api.delayApprovals", "Provisional approvals and rejections"), Count: &approvals},
+		{Key: "approvals", Label: i18n.T("api.delayApprovals", "Provisional approvals and rejections"), Count: &decisions},
 		{Key: "devices", Label: i18n.T("api.delayDevices", "Spare laptops whose admission is not committed yet"), Count: new(len(devices))},
 		{Key: "automation", Label: i18n.T("api.delayAutomation", "Automation rules, recurring records and automatic closing"), Count: nil},
 		{Key: "configuration", Label: i18n.T("api.delayConfiguration", "Publishing the configuration"), Count: nil},

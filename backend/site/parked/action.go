@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -30,7 +31,7 @@ func Group(edits []store.ParkedEdit) []Action {
 	})
 	links := newParkedLinks(edits)
 	for i := range edits {
-		edits[i].Edit = desk.AsDecided(edits[i].Edit)
+		edits[i].Edit = offline.AsDecided(edits[i].Edit)
 		links.connect(i)
 	}
 	actions := make([]Action, len(edits))
@@ -81,7 +82,7 @@ func (l *parkedLinks) connect(i int) {
 	if ReasonCode(p) == desk.ReasonTeamReviews { // It names the edit that it is about, but is settled by itself.
 		return
 	}
-	if id, waits := desk.WaitsWith(p.Outcome.Reason); waits {
+	if id, waits := offline.WaitsWith(p.Outcome.Reason); waits {
 		if other, isParked := l.byID[id]; isParked {
 			l.join(i, other)
 		}
@@ -138,7 +139,7 @@ func (l *parkedLinks) first(i int) int {
 // Cause returns the edit because of which the action waits.
 func (a Action) Cause() store.ParkedEdit {
 	return a.Parts[max(0, slices.IndexFunc(a.Parts, func(p store.ParkedEdit) bool {
-		_, waits := desk.WaitsWith(p.Outcome.Reason)
+		_, waits := offline.WaitsWith(p.Outcome.Reason)
 		return !waits
 	}))]
 }

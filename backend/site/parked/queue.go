@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
@@ -60,7 +62,7 @@ func (q Queue) Open(ctx context.Context) ([]Action, error) {
 	}
 	isSettled := map[record.EditID]bool{}
 	for _, p := range edits {
-		isSettled[p.Edit.ID] = q.TentativeSettlement(p.Edit) != nil || q.Desk.IsReplacedByNotice(p.Edit, p.Outcome.Reason)
+		isSettled[p.Edit.ID] = q.TentativeSettlement(p.Edit) != nil || restriction.IsReplacedByNotice(q.Desk, p.Edit, p.Outcome.Reason)
 	}
 	// A settlement that was committed in between is no longer tentative, so only a second read shows it.
 	edits, err = All(ctx, q.Store)
@@ -94,7 +96,7 @@ func (q Queue) ProposedValues(ctx context.Context) (map[record.ID][]record.Pair,
 	values := map[record.ID][]record.Pair{}
 	for _, action := range actions {
 		for _, part := range action.Parts {
-			if IsQuarantined(part) || q.Desk.MayRepeatErased(part.Edit) {
+			if IsQuarantined(part) || erasure.MayRepeatErased(q.Desk, part.Edit) {
 				continue
 			}
 			for _, m := range part.Edit.Mutations {

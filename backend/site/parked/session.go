@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 )
 
@@ -31,7 +32,7 @@ func (q Queue) Settle(ctx context.Context, settle func(*Session) error) error {
 
 // Dismiss settles an action and keeps the records as they are.
 func (s *Session) Dismiss(ctx context.Context, action Action) error {
-	drafts, err := s.queue.Desk.DismissDrafts(s.queue.Actor, action.AllEdits())
+	drafts, err := offline.DismissDrafts(s.queue.Desk, s.queue.Actor, action.AllEdits())
 	if err != nil {
 		return err
 	}
@@ -65,7 +66,7 @@ func (q Queue) EditAndDismiss(ctx context.Context, intent desk.Intent) (*record.
 				}
 			}
 		}
-		dismissals, err := q.Desk.DismissDrafts(q.Actor, rest)
+		dismissals, err := offline.DismissDrafts(q.Desk, q.Actor, rest)
 		if len(dismissals) > 0 {
 			dismissals[0].IsEffect = true
 		}
@@ -92,7 +93,7 @@ func (q Queue) Withdraw(ctx context.Context, edits ...record.EditID) (map[record
 				continue
 			}
 			parts = slices.DeleteFunc(parts[at:], func(e *record.Edit) bool { return withdrawn[e.ID] })
-			own, err := q.Desk.WithdrawDrafts(q.Actor, parts)
+			own, err := offline.WithdrawDrafts(q.Desk, q.Actor, parts)
 			if err != nil {
 				return err
 			}

@@ -11,6 +11,8 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
 	"holdfast/backend/site"
@@ -86,7 +88,7 @@ func IsTentative(v *site.Services, action record.ClientAction) bool {
 
 // Result returns the result of an action that has no tentative edit. Edits that the desk added by itself do not count.
 func Result(ctx context.Context, v *site.Services, action record.ClientAction, id record.ID) (PhoneActionResult, error) {
-	isIntended := func(name string) bool { return name != desk.ActionStartWork && name != desk.ActionAdvance }
+	isIntended := func(name string) bool { return name != desk.ActionStartWork && name != approvals.ActionAdvance }
 	isPart := func(p store.ParkedEdit) bool {
 		return action.Made(p.Edit.ID, p.Edit.Author, p.Edit.Time) && isIntended(p.Edit.Action)
 	}
@@ -101,7 +103,7 @@ func Result(ctx context.Context, v *site.Services, action record.ClientAction, i
 	})
 	if at := slices.IndexFunc(open, hasPart); at >= 0 {
 		view, viewErr := conflict.OpenActionView(ctx, conflict.For(v), open[at])
-		isErased = isErased || view.Reason.Code == desk.ReasonErased
+		isErased = isErased || view.Reason.Code == erasure.ReasonErased
 		return PhoneActionResult{State: Parked, Detail: &view.Reason.Sentence, Erased: isErased}, cmp.Or(err, viewErr)
 	}
 	if slices.ContainsFunc(history, func(row record.Change) bool { // the parked edit has been reviewed, or is hidden from the phone

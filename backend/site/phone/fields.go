@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 )
@@ -243,7 +244,7 @@ func UnappliedDecisions(ctx context.Context, v *site.Services, action Action) (i
 		edits = append(edits, other.Edits()...)
 	}
 	for _, e := range slices.Backward(edits) {
-		if e.ID.HoldsClientActions() && !e.Time.Time().After(action.At) && desk.ChoosesStatus(e, v.Actor.Person, action.Record) {
+		if e.ID.HoldsClientActions() && !e.Time.Time().After(action.At) && offline.ChoosesStatus(e, v.Actor.Person, action.Record) {
 			ids = append(ids, e.ID)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/access"
@@ -44,11 +46,11 @@ func TestNobodyAppliesASecretThatOnlyAnotherPersonKnows(t *testing.T) {
 		"token_until": record.Instant(1 << 60), alert.FieldToken: alert.HashToken("secret"),
 	}})
 	desktest.Must(t, err)
-	if _, err := h.RetryDrafts(desktest.Admin, []*record.Edit{h.Seal(draft)}); !fault.Is(err, fault.Forbidden) {
+	if _, err := offline.RetryDrafts(h.Desk, desktest.Admin, []*record.Edit{h.Seal(draft)}); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("applying Ben's token in Ana's name gives %v", err)
 	}
 	draft.Author = desktest.Ana
-	_, err = h.RetryDrafts(desktest.Admin, []*record.Edit{h.Seal(draft)})
+	_, err = offline.RetryDrafts(h.Desk, desktest.Admin, []*record.Edit{h.Seal(draft)})
 	desktest.Must(t, err)
 }
 
@@ -61,9 +63,9 @@ func TestNobodyAppliesASecretFromALostDevice(t *testing.T) {
 	desktest.Must(t, err)
 	thiefs := h.Seal(draft)
 	thiefs.ID.Device = h.DeviceID("b")
-	theft := desk.Revocation{Why: "Stolen", As: identity.Compromised}
-	desktest.Must(t, h.Membership().Revoke(t.Context(), desktest.Admin, h.DeviceID("b"), theft))
-	if _, err := h.RetryDrafts(desktest.Admin, []*record.Edit{thiefs}); !fault.Is(err, fault.Forbidden) {
+	theft := membership.Revocation{Why: "Stolen", As: identity.Compromised}
+	desktest.Must(t, membership.Revoke(t.Context(), h.Desk, desktest.Admin, h.DeviceID("b"), theft))
+	if _, err := offline.RetryDrafts(h.Desk, desktest.Admin, []*record.Edit{thiefs}); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("applying the thief's token gives %v", err)
 	}
 }

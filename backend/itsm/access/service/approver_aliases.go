@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -23,7 +24,7 @@ func guardAliases(c *desk.GuardContext) (*record.Reason, error) {
 			continue
 		}
 		state := c.Existing(m.Record)
-		round := c.Desk.Approvals().PendingRound(c.Reader, state)
+		round := approvals.PendingRound(c.Desk, c.Reader, state)
 		if round == nil || !approves(c.Desk, state, m) || approval.Tally(round, approval.VotesOn(state)).Outcome != approval.Waiting {
 			continue
 		}
@@ -59,7 +60,7 @@ func unconfirmedAliases(
 
 // unconfirmedApprovers returns the people because of whom guardAliases would now refuse a pending approver of a record.
 func unconfirmedApprovers(records *desk.RecordCache, state *record.State) (people []record.ID) {
-	round := records.Desk().Approvals().PendingRound(records.Reader(), state)
+	round := approvals.PendingRound(records.Desk(), records.Reader(), state)
 	if round == nil {
 		return nil
 	}
@@ -94,9 +95,8 @@ func approvingVoters(state *record.State, round *approval.Round) (voters []recor
 
 // possibleAliases returns the approvers of the pending approvals that guardAliases may ask an administrator to confirm.
 func possibleAliases(records *desk.RecordCache) (aliases []desk.AutomatedWriter) {
-	approvals := records.Desk().Approvals()
-	for _, state := range approvals.Awaiting(records) {
-		round := approvals.PendingRound(records.Reader(), state)
+	for _, state := range approvals.Awaiting(records.Desk(), records) {
+		round := approvals.PendingRound(records.Desk(), records.Reader(), state)
 		if round == nil {
 			continue
 		}
@@ -141,7 +141,7 @@ func peopleBehind(records *desk.RecordCache, state *record.State, approver recor
 	if person == nil || isVouchedFor(records, person) {
 		return nil
 	}
-	return slices.DeleteFunc(records.Desk().Approvals().Appointers(records, state, person), func(id record.ID) bool {
+	return slices.DeleteFunc(approvals.Appointers(records.Desk(), records, state, person), func(id record.ID) bool {
 		return id == approver || isOrWasAdministrator(records, id)
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -22,7 +23,7 @@ var CredentialSettled = i18n.T(
 func (c Credential) Adopt(ctx context.Context, d *desk.Desk, actor desk.Actor) error {
 	switch field := secretFields[c.Holder.Kind]; {
 	case c.IsCode: // issuing it again would revive it if it is unused
-		return d.Sharing().WithdrawCodes(ctx, actor, c.Holder, c.Person, actionAdopt)
+		return membership.WithdrawCodes(ctx, d, actor, c.Holder, c.Person, actionAdopt)
 	case c.Holder.Kind == identity.Device:
 		return c.edit(ctx, d, actor, actionAdopt, c.Holder.SetMutation(identity.FieldInvitedBy, record.Ref(actor.Person)))
 	default:
@@ -33,7 +34,7 @@ func (c Credential) Adopt(ctx context.Context, d *desk.Desk, actor desk.Actor) e
 // Revoke ends a credential for which RevokesDevice is false.
 func (c Credential) Revoke(ctx context.Context, d *desk.Desk, actor desk.Actor) error {
 	if c.IsCode {
-		return d.Sharing().Remove(ctx, actor, c.Holder, c.Person)
+		return membership.RemovePerson(ctx, d, actor, c.Holder, c.Person)
 	}
 	return c.edit(ctx, d, actor, "edit", revocationOf(c.Holder))
 }

@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -55,7 +56,7 @@ func isLeaver(person *record.State) bool { return person != nil && !identity.IsA
 func signInCodes(records *desk.RecordCache, device *record.State) (codes []Credential) {
 	for _, element := range device.Fields[identity.FieldSignInCodes].Elements {
 		code := identity.SignInCodeFrom(element.Value)
-		issuer := records.CodeOrigin(device, code.Digest).Author
+		issuer := membership.CodeOrigin(records, device, code.Digest).Author
 		codes = append(codes, Credential{Holder: device, Issuer: issuer, Person: code.Person, IsCode: true})
 	}
 	return codes

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/access"
@@ -19,7 +20,7 @@ import (
 // StemsFromLostDevice reports whether a record's token, link or sign-in method is revoked together with a lost device. The record may be
 // nil. The result counts only if records.Err is nil afterwards.
 func StemsFromLostDevice(records *desk.RecordCache, holder *record.State) bool {
-	return holder != nil && records.Losses().Revokes(currentIssuance(records, holder))
+	return holder != nil && membership.KnownLosses(records).Revokes(currentIssuance(records, holder))
 }
 
 // currentIssuance returns the edit that issued a record's credential.
@@ -32,7 +33,7 @@ func currentIssuance(records *desk.RecordCache, holder *record.State) record.Ori
 func issuanceBefore(records *desk.RecordCache, holder *record.State, at clock.Stamp) record.Origin {
 	switch {
 	case holder.Kind != access.KindSignInMethod:
-		return records.SecretOrigin(holder, secretFields[holder.Kind], at)
+		return membership.SecretOrigin(records, holder, secretFields[holder.Kind], at)
 	case len(holder.Shown(access.FieldLinkHash)) == 0:
 		return record.Origin{}
 	}
@@ -91,7 +92,7 @@ func gatewayCredentials(records *desk.RecordCache, person record.ID) []*record.S
 }
 
 // findRevokedCredentials returns the credentials that losses revoke, with one entry for all of a person's sign-in codes on a device.
-func findRevokedCredentials(records *desk.RecordCache, losses *desk.Losses) (all []Credential) {
+func findRevokedCredentials(records *desk.RecordCache, losses *membership.Losses) (all []Credential) {
 	for _, holder := range secretHolders(records) {
 		if !(access.IsPhone(holder) && access.IsRevoked(holder)) && losses.Revokes(currentIssuance(records, holder)) {
 			all = append(all, secretCredential(holder))
@@ -101,7 +102,7 @@ func findRevokedCredentials(records *desk.RecordCache, losses *desk.Losses) (all
 		if losses.RevokesDevice(device) {
 			all = append(all, Credential{Holder: device, Person: device.Ref(identity.FieldPerson)})
 		}
-		for _, code := range records.IssuedCodes(device) {
+		for _, code := range membership.IssuedCodes(records, device) {
 			found := Credential{Holder: device, Person: code.Person, IsCode: true}
 			if device.Text(identity.FieldRevoked) == "" && slices.Contains(identity.PeopleOf(device), code.Person) &&
 				!slices.Contains(all, found) && losses.Revokes(code.Issued) {
@@ -114,7 +115,7 @@ func findRevokedCredentials(records *desk.RecordCache, losses *desk.Losses) (all
 
 // listIssuedCredentials returns what would be revoked together with a device if it were lost. It omits expired links.
 func listIssuedCredentials(r *site.ReadContext, device record.DeviceID) (list []site.IssuedCredential) {
-	for _, c := range findRevokedCredentials(r.Cache, r.Cache.LossOf(device, r.Device)) {
+	for _, c := range findRevokedCredentials(r.Cache, membership.LossOf(r.Cache, device, r.Device)) {
 		if c.Holder.Kind != access.KindSignInMethod || !isUnused(r.Desk, c.Holder) || access.IsOpenLink(c.Holder, r.AsOf) {
 			list = append(list, site.IssuedCredential{ID: c.Key(), Label: c.Label(), Person: r.Ref(c.Person)})
 		}
@@ -124,7 +125,7 @@ func listIssuedCredentials(r *site.ReadContext, device record.DeviceID) (list []
 
 // LostDeviceRevocations returns the system edits that remove what stems from lost devices, so that no page or peer treats it as valid.
 func LostDeviceRevocations(records *desk.RecordCache) (drafts []record.Draft) {
-	losses := records.Losses()
+	losses := membership.KnownLosses(records)
 	for _, c := range findRevokedCredentials(records, losses) {
 		var mutations []record.Mutation
 		switch {
@@ -147,8 +148,8 @@ func LostDeviceRevocations(records *desk.RecordCache) (drafts []record.Draft) {
 }
 
 // revokedCodeRemovals returns the mutations that remove a person's revoked sign-in codes from a device.
-func revokedCodeRemovals(records *desk.RecordCache, losses *desk.Losses, c Credential) (mutations []record.Mutation) {
-	for _, code := range records.IssuedCodes(c.Holder) {
+func revokedCodeRemovals(records *desk.RecordCache, losses *membership.Losses, c Credential) (mutations []record.Mutation) {
+	for _, code := range membership.IssuedCodes(records, c.Holder) {
 		isStored := slices.ContainsFunc(desk.ElementsOf(c.Holder)(identity.FieldSignInCodes), code.Value().Equal)
 		if code.Person == c.Person && isStored && losses.Revokes(code.Issued) {
 			m := record.Mutation{Op: record.OpRemove, Record: c.Holder.ID, Field: identity.FieldSignInCodes, Value: code.Value()}

@@ -3,12 +3,14 @@ package service
 import (
 	"context"
 
+	"holdfast/backend/desk/approvals"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/scheduler"
 )
 
 // rerouteApprovals passes the pending approvals of inactive people on to others, and routes those without an approver.
 func rerouteApprovals(ctx context.Context, p *scheduler.Poller) error {
-	drafts, err := p.Desk.Approvals().RerouteEdits()
+	drafts, err := approvals.RerouteEdits(p.Desk)
 	if err != nil {
 		return err
 	}
@@ -17,7 +19,7 @@ func rerouteApprovals(ctx context.Context, p *scheduler.Poller) error {
 
 // unassignOutsiders removes the assignees of restricted records who have left the team.
 func unassignOutsiders(ctx context.Context, p *scheduler.Poller) error {
-	drafts, err := p.Desk.Restrictions().OutsiderEdits()
+	drafts, err := restriction.OutsiderEdits(p.Desk)
 	if err != nil {
 		return err
 	}

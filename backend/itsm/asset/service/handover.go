@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/lineage"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -110,7 +111,7 @@ func repeatHandover(d *desk.Desk, actor desk.Actor, id record.ID, mutations []re
 		return drafts, err
 	}
 	for _, draft := range drafts {
-		dismissals, err := d.AbandonDrafts(actor, draft.Space, id)
+		dismissals, err := offline.AbandonDrafts(d, actor, draft.Space, id)
 		if err != nil || len(dismissals) > 0 {
 			return append(drafts, dismissals...), err
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/asset"
@@ -43,7 +44,7 @@ func concealRestrictedNames(c *desk.JobContext) (drafts []record.Draft, err erro
 	if c.State.Kind == asset.Asset {
 		receipts = records.Referring(supply.Receipt, supply.FieldDevices, c.State.ID)
 		if slices.ContainsFunc(receipts, func(receipt *record.State) bool { return namesRestrictedAsset(records, receipt) }) {
-			archived, err := c.Desk.Restrictions().ArchivedDocuments(supply.Receipt, supply.FieldDevices, c.State.ID)
+			archived, err := restriction.ArchivedDocuments(c.Desk, supply.Receipt, supply.FieldDevices, c.State.ID)
 			records.Fail(err)
 			receipts = append(receipts, archived...)
 		}

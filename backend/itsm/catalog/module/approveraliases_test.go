@@ -8,6 +8,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/desk/offline"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/site"
 	"holdfast/backend/site/configedit"
@@ -141,7 +142,7 @@ func TestAnApproverWhoMayNotEditSettlesOnlyTheirOwnRefusedVote(t *testing.T) {
 			unapplied, _ := parked.All(t.Context(), ana.Services().Store)
 			other := ana.Actor()
 			other.Person = uuid.MustParse(olga)
-			if _, err := ana.Desk().DismissDrafts(other, parked.Group(unapplied)[0].AllEdits()); err == nil {
+			if _, err := offline.DismissDrafts(ana.Desk(), other, parked.Group(unapplied)[0].AllEdits()); err == nil {
 				t.Error("Olga may dismiss Ben's vote")
 			}
 			key := apptest.Get[configedit.AutomationReview](t, ana, "/config/automation-review").Items[0].Key

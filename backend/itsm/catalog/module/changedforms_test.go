@@ -85,7 +85,7 @@ func TestOpenQuestionsCanBeAnsweredAndNeedANewApproval(t *testing.T) {
 	request := ana.Record(t, id)
 	const want = "> Mine broke\n>\n> **Colour:** Teal\n\n- **Model:** USB\n- **Room:** Lab"
 	if got := request.Text("description"); got != want || request.Text("title") != "USB" ||
-		!ana.Desk().Approvals().FormOf(request).IsDescribedBy(got) {
+		!ana.Desk().FormOf(request).IsDescribedBy(got) {
 		t.Errorf("the request %q says %q", request.Text("title"), got)
 	}
 	ana.AssertRefused(t, path, apptest.Fields{"answers": answers}, "no open questions")

@@ -45,7 +45,7 @@ func TestAFormKeepsWhatWasTypedBesidesItsAnswers(t *testing.T) {
 	apptest.AssertContainsVerbatim(
 		t, state.Text("description"), "> For the trade fair.\n>\n> - **Model:** Golden laptop\n\n- **Reason", "Standard laptop",
 	)
-	submission := p.Desk().Approvals().FormOf(state)
+	submission := p.Desk().FormOf(state)
 	if groups := submission.Approvers(state.Text("description")).Groups; request.Cost == nil || len(groups) != 0 {
 		t.Errorf("with details, the cost is %v and the approvers are %v", request.Cost, groups)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
@@ -85,7 +86,7 @@ func TestAFormOrAnAgentAsksForApproval(t *testing.T) {
 	fields["form"] = "something-else"
 	id := p.agent.Create(t, "request", fields)
 	p.WaitForStatus(t, id, "approved")
-	if _, isGranted := p.Desk().Approvals().GrantOf(p.Record(t, id)); isGranted {
+	if _, isGranted := approvals.GrantOf(p.Desk(), p.Record(t, id)); isGranted {
 		t.Error("the requester is told of an approval that nobody gave")
 	}
 	p.agent.Transition(t, id, "in_fulfilment", "awaiting_approval")

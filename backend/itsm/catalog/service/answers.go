@@ -18,7 +18,7 @@ const opAnswers = "catalog.answers"
 
 // ChangedForm returns a request's current form and what was submitted. It fails with fault.Conflict if no question is open.
 func ChangedForm(d *desk.Desk, request *record.State) (*form.Form, *form.Submission, error) {
-	submitted, current := d.Approvals().FormOf(request), d.Rulebook().Form(request.Text(trait.FieldForm))
+	submitted, current := d.FormOf(request), d.Rulebook().Form(request.Text(trait.FieldForm))
 	if submitted == nil || current == nil || len(submitted.Open) == 0 || !d.IsActive(request) {
 		return nil, nil, fault.New(fault.Conflict, opAnswers, i18n.T(
 			"catalog.noOpenQuestions", "This request has no open questions. Check its description for the current answers.",

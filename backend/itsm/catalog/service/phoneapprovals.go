@@ -75,7 +75,7 @@ func phoneApproval(v *site.Services, state *record.State, pending site.PendingAp
 			v.Desk.NameOf(state.Ref(trait.FieldCaller)), state.Text(trait.FieldCallerName), v.Desk.NameOf(state.Created.Author),
 		),
 	}
-	answers := v.Desk.Approvals().FormOf(state)
+	answers := v.Desk.FormOf(state)
 	if answers != nil && answers.Price != (form.Price{}) && answers.IsDescribedBy(state.Text(trait.FieldDescription)) {
 		view.Cost = answers.Price.Display(localizer.Locale, answers.Currency())
 	}
@@ -101,7 +101,7 @@ func approvalFacts(v *site.Services, state *record.State, localizer site.Localiz
 		}
 		label := localizer.Term(field.Label)
 		if definition.Type == record.TypeMarkdown {
-			text := v.Desk.Approvals().FormOf(state).Display(state.Text(field.Name), localizer.Locale)
+			text := v.Desk.FormOf(state).Display(state.Text(field.Name), localizer.Locale)
 			texts = append(texts, ApprovalFact{label, v.RenderMarkdown(text)})
 		} else {
 			facts = append(facts, ApprovalFact{label, formatFact(v, state, definition, field.Display, localizer)})

@@ -7,7 +7,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/markdown"
@@ -35,7 +35,7 @@ type PhoneVote struct {
 func seenApproval(v *site.Services, state *record.State, view *site.ApprovalView) SeenApproval {
 	seen := SeenApproval{Round: view.Round, Seat: cmp.Or(view.For, v.Ref(v.Actor.Person)).ID, Alone: view.Escalated}
 	if committed := approval.CurrentRound(state); committed == nil || committed.ID.String() != view.Round {
-		seen.Version = v.Desk.Approvals().SubjectVersion(state)
+		seen.Version = approvals.SubjectVersion(v.Desk, state)
 	}
 	return seen
 }
@@ -54,24 +54,23 @@ func VoteFromPhone(ctx context.Context, v *site.Services, action phone.Action, i
 			"catalog.voteWithoutVersion", "The vote does not say which version it is for. Open the approval and decide again.",
 		))
 	}
-	approvals := v.Desk.Approvals()
-	status := approvals.ApprovalOf(state, v.Actor.Person)
+	status := approvals.Of(v.Desk, state, v.Actor.Person)
 	isCurrent := status != nil && status.Open && status.Round.CountsVotesOf(round) && status.Round.HasSeat(seat) &&
-		(len(version) == 0 || version.Equal(approvals.SubjectVersion(state)))
+		(len(version) == 0 || version.Equal(approvals.SubjectVersion(v.Desk, state)))
 	if !isCurrent && !in.Seen.Alone {
 		vote := approval.Vote{Round: round, Seat: seat, Yes: in.Approve, Reason: strings.TrimSpace(in.Comment)}
 		return saveLateVote(ctx, v, state.ID, vote, version)
 	}
-	return saveBallot(ctx, v, state.ID, desk.Ballot{
+	return saveBallot(ctx, v, state.ID, approvals.Ballot{
 		Round: round, Seat: seat, Yes: in.Approve, Reason: strings.TrimSpace(in.Comment),
-		Alone: in.Seen.Alone && approvals.IsEscalated(state, v.Actor.Person, v.Now()),
+		Alone: in.Seen.Alone && approvals.IsEscalated(v.Desk, state, v.Actor.Person, v.Now()),
 	})
 }
 
 // saveBallot saves a vote in the current round, and dismisses the user's parked votes that it replaces. An approval that decides alone has
 // no place for a comment, which becomes an internal note.
-func saveBallot(ctx context.Context, v *site.Services, id record.ID, b desk.Ballot) error {
-	state, err := v.Desk.Approvals().Vote(ctx, v.Actor, id, b)
+func saveBallot(ctx context.Context, v *site.Services, id record.ID, b approvals.Ballot) error {
+	state, err := approvals.Vote(ctx, v.Desk, v.Actor, id, b)
 	if err == nil && b.Alone && b.Yes && b.Reason != "" {
 		_, err = v.Desk.AddComment(ctx, v.Actor, id, trait.FieldNotes, markdown.Escape(b.Reason), record.ID{})
 	}
@@ -84,9 +83,9 @@ func saveBallot(ctx context.Context, v *site.Services, id record.ID, b desk.Ball
 // saveLateVote saves the edit that an offline laptop would have made in a round that has ended since. The leader parks it, unless it agrees
 // with the decision.
 func saveLateVote(ctx context.Context, v *site.Services, id record.ID, vote approval.Vote, version record.Value) error {
-	action := desk.ActionRefuse
+	action := approvals.ActionRefuse
 	if vote.Yes {
-		action = desk.ActionApprove
+		action = approvals.ActionApprove
 	}
 	_, err := v.Edit(ctx, id, action, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Encode(), Base: version})
 	return err

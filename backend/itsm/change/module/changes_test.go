@@ -16,7 +16,7 @@ import (
 	"holdfast/app/gateway"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
 	"holdfast/backend/itsm/catalog"
@@ -64,7 +64,7 @@ func TestCABChairVotesOnlyForAttendingMembers(t *testing.T) {
 		t.Fatalf("the agenda is %+v", items)
 	}
 	forCem := func(id string) error {
-		_, err := ana.Desk().Approvals().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{
+		_, err := approvals.Vote(t.Context(), ana.Desk(), ana.Actor(), uuid.MustParse(id), approvals.Ballot{
 			Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(meeting),
 		})
 		return err

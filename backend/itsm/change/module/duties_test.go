@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
 )
@@ -56,8 +57,8 @@ func TestAnImplementerIsNotTheOnlyApprover(t *testing.T) {
 	p.RequireStatus(t, own, "authorize")
 	apptest.AssertContains(t, p.Body(t, "/records/"+own), `"needsOther":true`)
 	p.Set(t, cem, "deputy", ben)
-	forCem := desk.Ballot{Yes: true, Seat: uuid.MustParse(cem)}
-	if _, err := p.Desk().Approvals().Vote(t.Context(), desk.Actor{Person: uuid.MustParse(ben)}, uuid.MustParse(own), forCem); err == nil {
+	forCem := approvals.Ballot{Yes: true, Seat: uuid.MustParse(cem)}
+	if _, err := approvals.Vote(t.Context(), p.Desk(), desk.Actor{Person: uuid.MustParse(ben)}, uuid.MustParse(own), forCem); err == nil {
 		t.Error("the implementer may vote as a deputy")
 	}
 	p.Set(t, ben, "deputy", dora)

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -60,7 +61,7 @@ func agendaItems(r *site.ReadContext, cab *record.State) ([]AgendaItem, error) {
 			Minutes: meeting.Minutes(cab, id),
 		}
 		if part == meeting.ToDecide {
-			item.SpeakFor = r.Refs(r.Desk.Approvals().RepresentedApprovers(state, cab.ID, r.Actor.Person))
+			item.SpeakFor = r.Refs(approvals.RepresentedApprovers(r.Desk, state, cab.ID, r.Actor.Person))
 		}
 		items = append(items, item)
 	}

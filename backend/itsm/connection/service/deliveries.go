@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/people/notification"
@@ -15,7 +16,7 @@ import (
 
 // silentActions are the actions that trigger no notifications.
 var silentActions = []string{
-	desk.ActionImport, desk.ActionArrive, desk.ActionCopyEntries, desk.ActionUpsert, desk.ActionAdvance, record.ActionReserve,
+	desk.ActionImport, desk.ActionArrive, desk.ActionCopyEntries, desk.ActionUpsert, approvals.ActionAdvance, record.ActionReserve,
 	record.ActionTransfer, record.ActionSeal,
 }
 

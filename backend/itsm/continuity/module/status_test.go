@@ -9,7 +9,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	continuityservice "holdfast/backend/itsm/continuity/service"
@@ -86,7 +86,9 @@ func TestWithdrawnUpdatesLeaveThePageAndTheFeed(t *testing.T) {
 	p.Set(t, id, "public_message", nil)
 	p.Set(t, id, "public_message", "password")
 	expect("password")
-	_, err := p.Desk().Erase(t.Context(), p.Actor(), uuid.MustParse(id), desk.ErasureRequest{Field: "public_message", Why: "the reason"})
+	_, err := erasure.Erase(
+		t.Context(), p.Desk(), p.Actor(), uuid.MustParse(id), erasure.Request{Field: "public_message", Why: "the reason"},
+	)
 	if err != nil {
 		t.Fatal(err)
 	}

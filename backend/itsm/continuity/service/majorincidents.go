@@ -147,7 +147,7 @@ func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text 
 		return nil, err
 	}
 	isProgressReport := overSince(d.Records(), state).IsZero()
-	for _, related := range d.Restrictions().CascadeTargets(actor.Person, state, tickets) {
+	for _, related := range d.CascadeTargets(actor.Person, state, tickets) {
 		if !d.IsActive(related) {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/audit"
 	"holdfast/backend/engine/record"
@@ -99,7 +100,7 @@ func (b *DossierBuilder) AddRecord(ctx context.Context, state *record.State, fac
 			sheet.AddFact(b.Localizer.Term(passage.Field.Label), passageText(b.ReadContext, kind, &passage, b.Localizer))
 		}
 	}
-	for _, vote := range b.Desk.Approvals().VotesOn(state) {
+	for _, vote := range approvals.VotesOn(b.Desk, state) {
 		label := i18n.T("governance.packRejectedBy", "Rejected by")
 		if vote.Yes {
 			label = i18n.T("governance.packApprovedBy", "Approved by")

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
@@ -77,7 +78,7 @@ func planErasures(ctx context.Context, r *site.ReadContext, targets []ErasureTar
 			return nil, err
 		}
 		plan := plannedErasure{ErasureTarget: target, id: entry.Record}
-		plan.drafts, plan.refusal = r.Desk.PlanErasure(r.Actor, entry.Record, desk.ErasureRequest{
+		plan.drafts, plan.refusal = erasure.Plan(r.Desk, r.Actor, entry.Record, erasure.Request{
 			Field: target.Field, Item: entry.item, Why: reason, KeepInUse: target.Former && target.Item == "" || shared[entry],
 			KeepSplitCopies: true, // a search lists each copy by itself, and an expired ticket may share a message with an open one
 		})
@@ -108,7 +109,7 @@ func saveErasures(ctx context.Context, r *site.ReadContext, plans []plannedErasu
 	if done.Removed = len(done.erased); done.Removed == 0 && len(done.Left) > 0 {
 		return done, done.Left[0].cause
 	}
-	if err := r.Desk.SaveErasures(ctx, drafts); err != nil {
+	if err := erasure.Save(ctx, r.Desk, drafts); err != nil {
 		return ErasureResult{}, err
 	}
 	return done, nil
@@ -155,10 +156,10 @@ func withdrawRefused(r *site.ReadContext, matches []PersonalDataMatch) {
 		match := &matches[i]
 		if match.Removable {
 			item, _ := site.ParseOptionalID(match.Item) // the search has written it
-			request := desk.ErasureRequest{
+			request := erasure.Request{
 				Field: match.Field, Item: item, Why: "-", KeepInUse: match.How == "former", KeepSplitCopies: true,
 			}
-			if _, err := r.Desk.PlanErasure(r.Actor, match.id, request); err != nil && !fault.Is(err, fault.Conflict) {
+			if _, err := erasure.Plan(r.Desk, r.Actor, match.id, request); err != nil && !fault.Is(err, fault.Conflict) {
 				match.Removable, match.Kept = false, fault.MessageOf(err)
 			}
 		}

@@ -10,6 +10,8 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -92,7 +94,7 @@ func findSubject(
 	if err != nil {
 		return record.ID{}, names, err
 	}
-	person = cmp.Or(r.Cache.Survivor(person), person, &record.State{})
+	person = cmp.Or(merging.Survivor(r.Cache, person), person, &record.State{})
 	for _, duplicate := range r.Cache.Duplicates(person) {
 		also = slices.Concat(also, governance.NewNameMatcher(duplicate).Written)
 	}
@@ -181,7 +183,7 @@ func findPersonByName(ctx context.Context, r *site.ReadContext, names []string) 
 	})
 	var only *record.State
 	for _, id := range named {
-		person := cmp.Or(r.Cache.Survivor(r.Cache.Get(id)), r.Cache.Get(id))
+		person := cmp.Or(merging.Survivor(r.Cache, r.Cache.Get(id)), r.Cache.Get(id))
 		if person == nil || only != nil && only.ID != person.ID {
 			return nil, err
 		}
@@ -251,7 +253,7 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 	if !known {
 		return
 	}
-	kind = desk.KindForErasure(s.Desk, kind, state)
+	kind = erasure.KindForErasure(s.Desk, kind, state)
 	var matches []PersonalDataMatch
 	for _, p := range governance.Passages(kind, state) {
 		how, file := s.matchType(ctx, state, &p)

@@ -10,8 +10,9 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/desk/lineage"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -30,7 +31,7 @@ import (
 // that stands for it.
 func retentionStart(r *site.ReadContext, state *record.State) time.Time {
 	if succession.MergedInto(state) != (record.ID{}) {
-		state = r.Cache.Survivor(state)
+		state = merging.Survivor(r.Cache, state)
 	}
 	state, err := lineage.Follow(r.Cache.Reader(), state, lineage.Move)
 	if r.Cache.Fail(err); state == nil || sitemove.MovedTo(state) != "" && !sitemove.WasImported(state) {
@@ -117,7 +118,7 @@ func erasableContent(r *site.ReadContext, state *record.State) []governance.Pass
 		rows, _ := r.Desk.History(state.ID) // without it, the next run tries again
 		return rows
 	})
-	passages := governance.Passages(desk.KindForErasure(r.Desk, kind, state), state)
+	passages := governance.Passages(erasure.KindForErasure(r.Desk, kind, state), state)
 	for i := range passages {
 		if p := &passages[i]; len(p.Value) == 0 && p.IsFreeText(kind.Name) && r.Desk.CanErase(kind.Name, p.Field) {
 			for _, row := range history() {

@@ -9,7 +9,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/knowledge"
 	knowledgeservice "holdfast/backend/itsm/knowledge/service"
@@ -158,7 +158,8 @@ func TestErasingATextErasesItsDraft(t *testing.T) {
 	if !slices.ContainsFunc(rows, func(row record.Change) bool { return row.Field == "body" && row.Action == record.ActionRewrite }) {
 		t.Error("an erasure would not find the publication's copy of the text in the log")
 	}
-	if _, err := p.Desk().Erase(t.Context(), p.Actor(), p.Record(t, id).ID, desk.ErasureRequest{Field: "body", Why: "Secret"}); err != nil {
+	erasing := erasure.Request{Field: "body", Why: "Secret"}
+	if _, err := erasure.Erase(t.Context(), p.Desk(), p.Actor(), p.Record(t, id).ID, erasing); err != nil {
 		t.Fatal(err)
 	}
 	p.WaitCommitted(t)
@@ -285,8 +286,8 @@ func TestAParagraphAddedToAnErasedTextIsKept(t *testing.T) {
 			ben.GoOffline(t)
 			replace(t, ben, id, field, "Done", "Done\n\nIf hunter22 fails, press the red button")
 			article, edit := ana.Record(t, id).ID, ben.Record(t, id).Origin(field).Edit
-			erasure := desk.ErasureRequest{Field: "body", Why: "Secret"}
-			if _, err := ana.Desk().Erase(t.Context(), ana.Actor(), article, erasure); err != nil {
+			erasing := erasure.Request{Field: "body", Why: "Secret"}
+			if _, err := erasure.Erase(t.Context(), ana.Desk(), ana.Actor(), article, erasing); err != nil {
 				t.Fatal(err)
 			}
 			ana.Settle(t)

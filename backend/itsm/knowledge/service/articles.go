@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/markdown"
@@ -32,7 +33,7 @@ type ArticleView struct {
 // GetArticle returns an article with its rendered text, available transitions, feedback, approval and the number of tickets that it
 // helped.
 func GetArticle(_ context.Context, r *site.ReadContext, state *record.State) (none ArticleView, err error) {
-	steps, err := r.Desk.OfferedTransitionsAt(state, "status", r.Actor.Person, r.Now())
+	steps, err := approvals.OfferedTransitionsAt(r.Desk, state, "status", r.Actor.Person, r.Now())
 	if err != nil {
 		return none, err
 	}

@@ -7,6 +7,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/knowledge"
@@ -109,7 +110,7 @@ func discarding(r *site.ReadContext, article *record.State) (mutations []record.
 	if !knowledge.IsPublished(article) || reviewPathOf(r.Desk, article).isApproval {
 		return mutations, nil
 	}
-	steps, err := r.Desk.OfferedTransitionsAt(article, knowledge.FieldStatus, r.Actor.Person, r.Now())
+	steps, err := approvals.OfferedTransitionsAt(r.Desk, article, knowledge.FieldStatus, r.Actor.Person, r.Now())
 	if slices.ContainsFunc(steps, func(step desk.OfferedTransition) bool { return step.To == knowledge.Published && step.Allowed }) {
 		mutations = append(mutations, transition(article, knowledge.Published))
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/knowledge"
@@ -15,7 +16,7 @@ func completeEdit(d *desk.Desk, article *record.State, action string, mutations 
 	edited := desk.ValuesSetBy(mutations)[article.ID]
 	status := edited[knowledge.FieldStatus].AsText()
 	if status == knowledge.Published && knowledge.HasDraft(article) &&
-		!slices.Contains([]string{desk.ActionUndo, desk.ActionAdvance, actionDiscard}, action) {
+		!slices.Contains([]string{desk.ActionUndo, approvals.ActionAdvance, actionDiscard}, action) {
 		if err := checkDraftIsSettled(d, article, mutations); err != nil {
 			return nil, err
 		}
@@ -43,7 +44,7 @@ func checkDraftIsSettled(d *desk.Desk, article *record.State, mutations []record
 		return errDraftConflict
 	}
 	for _, m := range mutations {
-		if m.Op == record.OpTransition && len(m.Base) > 0 && !m.Base.Equal(d.Approvals().SubjectVersion(article)) {
+		if m.Op == record.OpTransition && len(m.Base) > 0 && !m.Base.Equal(approvals.SubjectVersion(d, article)) {
 			return errDraftChanged
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -60,7 +61,7 @@ func Reviewers(d *desk.Desk, article *record.State) []record.ID {
 	machine, found := d.WorkflowOf(article)
 	status := article.Text(knowledge.FieldStatus)
 	if !found || status == machine.Initial() || status != reviewPathOf(d, article).status ||
-		len(d.Approvals().Predicted(article).Refs(trait.FieldDeciders)) > 0 {
+		len(approvals.Predicted(d, article).Refs(trait.FieldDeciders)) > 0 {
 		return nil
 	}
 	publish, _, isRestricted := machine.Decision(status)
@@ -70,7 +71,7 @@ func Reviewers(d *desk.Desk, article *record.State) []record.ID {
 		}
 	}
 	submitter := article.Origin(knowledge.FieldStatus).Author
-	people := slices.DeleteFunc(d.Approvals().DirectApprovers(publish), func(person record.ID) bool { return person == submitter })
+	people := slices.DeleteFunc(d.DirectApprovers(publish), func(person record.ID) bool { return person == submitter })
 	if owner := article.Ref(trait.FieldOwner); slices.Contains(people, owner) {
 		return []record.ID{owner}
 	}

@@ -38,7 +38,7 @@ func (r *mailRouter) quotableTexts(about *record.State, recipient record.ID) []s
 	for _, language := range i18n.Languages() {
 		locale := i18n.For(language.Tag)
 		texts = append(texts, mailcontent.Wording(locale, peopleconfig.Wording(r.Configuration)),
-			r.desk.Approvals().FormOf(about).Display(about.Text(trait.FieldDescription), locale))
+			r.desk.FormOf(about).Display(about.Text(trait.FieldDescription), locale))
 	}
 	people := map[record.ID]bool{recipient: true}
 	for _, state := range r.quotableTickets(about) {

@@ -3,6 +3,7 @@ package inbound
 
 import (
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/connection"
 	"holdfast/backend/itsm/mail/mailmodel"
@@ -37,6 +38,6 @@ func mailboxTeamJob() desk.Job {
 		if !restricts(c.Desk, c.State) {
 			return nil, nil
 		}
-		return desk.ConfidentialTeamEdits(c.Reader, c.State.Ref(mailmodel.FieldRestrictTo))
+		return restriction.ConfidentialTeamEdits(c.Reader, c.State.Ref(mailmodel.FieldRestrictTo))
 	}}
 }

@@ -36,7 +36,7 @@ func (s *mailSender) history(records *desk.RecordCache, locale i18n.Locale, e en
 			continue
 		}
 		if m.ID == (record.ID{}) {
-			m.Text = s.Desk.Approvals().FormOf(about).Display(m.Text, locale)
+			m.Text = s.Desk.FormOf(about).Display(m.Text, locale)
 		}
 		all = append(all, mailcontent.Message{Author: s.Desk.NameOf(m.Author), At: m.When().Time(), Text: m.Text})
 		if len(all) > maillayout.HistoryEntriesMax { // one more than is shown, so that the mail says that there are more

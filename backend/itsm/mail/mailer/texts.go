@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -90,12 +91,12 @@ func (s *mailSender) item(
 	}
 	switch notice.Occasion {
 	case notification.Approval:
-		item.Text = s.Desk.Approvals().FormOf(notice.about).Display(notice.Text, locale)
-		if explanation, isResubmitted := s.Desk.Approvals().Resubmitted(notice.about); isResubmitted {
+		item.Text = s.Desk.FormOf(notice.about).Display(notice.Text, locale)
+		if explanation, isResubmitted := approvals.Resubmitted(s.Desk, notice.about); isResubmitted {
 			note := locale.Text(i18n.T("notification.resubmitted", "This request was rejected earlier and has been resubmitted."))
 			item.Text = note + "\n\n" + form.WithDetails(item.Text, explanation)
 		}
-		if status := s.Desk.Approvals().ApprovalOf(notice.about, notice.to.ID); status != nil && status.Round.Until != 0 {
+		if status := approvals.Of(s.Desk, notice.about, notice.to.ID); status != nil && status.Round.Until != 0 {
 			about.DecisionDue = status.Round.Until.Time()
 		}
 	// A requester may create, resolve or close a ticket, but does not sign for the service desk.
@@ -121,7 +122,7 @@ func (s *mailSender) describe(records *desk.RecordCache, locale i18n.Locale, not
 	about.Number, about.Title = state.Text(trait.FieldNumber), state.Text(cmp.Or(kind, &record.Kind{}).Title)
 	about.IsReport, about.IsOrder = state.Kind == reporting.KindReport, state.Kind == ticket.Request
 	if mailcontent.RepeatsDescription(notice.Occasion) {
-		about.Description = s.Desk.Approvals().FormOf(state).Display(state.Text(trait.FieldDescription), locale)
+		about.Description = s.Desk.FormOf(state).Display(state.Text(trait.FieldDescription), locale)
 	}
 	isParticipant := ticket.IsTicket(state.Kind) && ticketservice.IsParticipant(state, notice.to.ID)
 	if isParticipant && about.Number != "" {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/connection"
 	connectionservice "holdfast/backend/itsm/connection/service"
@@ -40,7 +41,7 @@ func countExpectedMail(r *site.ReadContext) (count int) {
 				count += len(m.Recipients())
 			}
 		}
-		for _, notice := range peopleservice.CurrentNotices(r.Cache, r.Desk.Approvals().Predicted(state), r.AsOf) {
+		for _, notice := range peopleservice.CurrentNotices(r.Cache, approvals.Predicted(r.Desk, state), r.AsOf) {
 			edit, isTentative := r.Store.PendingEdit(notice.Edit)
 			if isTentative && notice.Source == state.ID && !connectionservice.IsSilent(edit) &&
 				ShouldMail(r.Cache, &notice, state) && !pagingservice.IsMailedByFallback(r.Cache, &notice) {

@@ -12,6 +12,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/desk/leader"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
@@ -447,7 +448,7 @@ func TestOnlyAnAdministratorUndoesACopy(t *testing.T) {
 	manager := s.Record(t, s.Create(t, "person", apptest.Fields{"title": "Mia", "roles": []string{"service-manager"}}))
 	state := s.ticket(1)
 	undo := exchange.Item{Mutations: []record.Mutation{exchange.UndoCreation(state, 0)}}
-	prediction, err := s.Desk().Predict(s.Services().Device, undo.Draft(state.Space, manager.ID), state.Changed.At)
+	prediction, err := leader.Predict(s.Desk(), s.Services().Device, undo.Draft(state.Space, manager.ID), state.Changed.At)
 	refusal := prediction.Refusal
 	if err != nil || !strings.Contains(refusal.String(), "read-only copy") {
 		t.Errorf("the refusal is %q (%v)", refusal, err)

@@ -22,6 +22,7 @@ import (
 	"holdfast/backend/core/testinput"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/restriction"
 	"holdfast/backend/engine/record"
 	continuityservice "holdfast/backend/itsm/continuity/service"
 	"holdfast/backend/itsm/monitoring/alert"
@@ -294,7 +295,7 @@ func TestAnIncidentIsResolvedAfterANumberRepair(t *testing.T) {
 	incident := processAlerts(t, p, source, sampleAlert(t, "alertmanager-firing"))[0]
 	user := p.Desk().Records().Find(alert.KindSource, nil)[0].Created
 	former := incident.Text(record.FieldNumber) + "0"
-	_, err := p.Desk().ClaimNumber(t.Context(), desk.Actor{Person: user.Author}, user.Edit.Device, incident.ID, former)
+	_, err := restriction.ClaimNumber(t.Context(), p.Desk(), desk.Actor{Person: user.Author}, user.Edit.Device, incident.ID, former)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -20,7 +21,7 @@ import (
 // leaves out SLA warnings that have been overtaken, and notices for people outside a restricted record's team. It includes the approval
 // requests that tentative edits call for, and pages that are not recorded yet, which have a zero Edit.
 func CurrentNotices(s *desk.RecordCache, state *record.State, now time.Time) []notification.Notice {
-	all := slices.DeleteFunc(noticesWithMerges(s, s.Desk().Approvals().Predicted(state)), func(n notification.Notice) bool {
+	all := slices.DeleteFunc(noticesWithMerges(s, approvals.Predicted(s.Desk(), state)), func(n notification.Notice) bool {
 		return n.Occasion == notification.SLAWarning && isWarningStale(s.Desk(), state, &n, now) || !mayReceive(s, state, &n) ||
 			// The work on an untouched imported ticket was done in another tool.
 			n.Occasion == notification.Survey && (migration.IsUntouched(state) || !ticketservice.IsRateable(s.Desk(), state))

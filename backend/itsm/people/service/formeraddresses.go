@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -20,7 +21,7 @@ func keepFormerAddress(c *desk.EffectContext) []record.Mutation {
 		return nil
 	}
 	former := identity.WithFormerEmails(c.State, before.Text(identity.FieldEmail))
-	if desk.IsReversal(c.Edit.Action) {
+	if merging.IsReversal(c.Edit.Action) {
 		former = identity.WithFormerEmails(c.State)
 	}
 	if former.Equal(c.State.Shown(identity.FieldFormerEmails)) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
@@ -28,7 +29,7 @@ func noticesWithMerges(s *desk.RecordCache, state *record.State) []notification.
 	if conversion.IsFormer(state) || len(state.Shown(ticket.FieldMergedInto)) > 0 && lineage.Continues(s, state, lineage.Move) {
 		return all // its people are notified through the current record
 	}
-	if grant, isApproved := s.Desk().Approvals().GrantOf(state); isApproved {
+	if grant, isApproved := approvals.GrantOf(s.Desk(), state); isApproved {
 		all = append(all, notification.ForGrant(state, grant)...)
 	}
 	current := state

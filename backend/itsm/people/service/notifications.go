@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -131,7 +132,7 @@ func recentRowsForActor(r *site.ReadContext) (rows []query.Row) {
 			}
 		}
 	}
-	addRecent(r.Desk.Approvals().Unrouted())
+	addRecent(approvals.Unrouted(r.Desk))
 	addRecent(knowledgeservice.InReview(r.Desk))
 	addRecent(returnedToActorsTeams(r))
 	addRecent(slices.DeleteFunc(r.Tables.For(identity.Team).Matching(nil), func(team record.ID) bool {

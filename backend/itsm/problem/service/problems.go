@@ -46,7 +46,7 @@ func recipientsOfWorkaround(d *desk.Desk, person, id record.ID, text string) (*W
 		Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText())),
 	}
 	incidents, err := OpenIncidents(d, state)
-	for _, incident := range d.Restrictions().CascadeTargets(person, state, incidents) {
+	for _, incident := range d.CascadeTargets(person, state, incidents) {
 		if hasReply(incident, recipients.Text) {
 			recipients.AlreadySent = append(recipients.AlreadySent, incident)
 		} else {
@@ -128,7 +128,7 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 		return state.Shown(field).AsText()
 	}
 	var drafts []record.Draft
-	for _, incident := range d.Restrictions().CascadeTargets(actor.Person, state, incidents) {
+	for _, incident := range d.CascadeTargets(actor.Person, state, incidents) {
 		var consequences []record.Mutation
 		switch {
 		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied &&

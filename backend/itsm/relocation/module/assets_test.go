@@ -13,7 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/exchange/imports"
@@ -86,8 +86,8 @@ func TestAnAssetMovesWithEverythingAndCountsOnce(t *testing.T) {
 	p.Set(t, server, "model", "R740")
 	p.Attach(t, server, "invoice.txt", "text/plain", []byte("paid"))
 	p.Settle(t)
-	erasure := desk.ErasureRequest{Field: "model", Why: "Mistake", KeepInUse: true}
-	if _, err := p.Desk().Erase(t.Context(), p.Actor(), uuid.MustParse(server), erasure); err != nil {
+	erasing := erasure.Request{Field: "model", Why: "Mistake", KeepInUse: true}
+	if _, err := erasure.Erase(t.Context(), p.Desk(), p.Actor(), uuid.MustParse(server), erasing); err != nil {
 		t.Fatal(err)
 	}
 	labels, movedAt := []string{p.Record(t, server).Text("number"), server, "S1"}, p.Clock.Now()

@@ -9,6 +9,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/itsm/relocation/service"
@@ -25,11 +26,11 @@ func merge(t *testing.T, p *apptest.App, from, into string) {
 	p.Settle(t)
 }
 
-func erase(t *testing.T, p *apptest.App, id string, request desk.ErasureRequest) {
+func erase(t *testing.T, p *apptest.App, id string, request erasure.Request) {
 	t.Helper()
 	p.Settle(t)
 	request.Why = "Secret reason"
-	if _, err := p.Desk().Erase(t.Context(), p.Actor(), uuid.MustParse(id), request); err != nil {
+	if _, err := erasure.Erase(t.Context(), p.Desk(), p.Actor(), uuid.MustParse(id), request); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -64,7 +65,7 @@ func TestAMergedAssetMovesWithItsDuplicatesNotesAndFiles(t *testing.T) {
 	if links := p.Record(t, here).Fields[record.FieldLinks].Elements; strings.Count(files, "invoice.txt") != 1 || len(links) > 0 {
 		t.Errorf("the asset has %d links and the files %s", len(links), files)
 	}
-	erase(t, p, here, desk.ErasureRequest{Field: "attachments", Item: uuid.MustParse(file)})
+	erase(t, p, here, erasure.Request{Field: "attachments", Item: uuid.MustParse(file)})
 	waitUntilErased(t, p, second, "invoice.txt")
 
 	p.AssertRefused(t, "/records/"+second+"/unmerge", nil, "can no longer be undone")
@@ -110,10 +111,10 @@ func TestAnErasureReachesEveryFormerSite(t *testing.T) {
 		second := move(t, p, "PAR", first)
 		third := move(t, p, p.Actor().Site, second)
 		p.Set(t, third, replaced, "New")
-		erase(t, p, third, desk.ErasureRequest{Field: erased})
-		erase(t, p, third, desk.ErasureRequest{Field: "notes", Item: p.Record(t, first).Fields["notes"].Items[0].ID})
-		erase(t, p, third, desk.ErasureRequest{Field: replaced, KeepInUse: true})
-		erase(t, p, third, desk.ErasureRequest{Field: spared, KeepInUse: true})
+		erase(t, p, third, erasure.Request{Field: erased})
+		erase(t, p, third, erasure.Request{Field: "notes", Item: p.Record(t, first).Fields["notes"].Items[0].ID})
+		erase(t, p, third, erasure.Request{Field: replaced, KeepInUse: true})
+		erase(t, p, third, erasure.Request{Field: spared, KeepInUse: true})
 		for _, id := range []string{second, first} {
 			waitUntilErased(t, p, id, "Secret")
 			p.WaitForField(t, id, spared, "Harmless")
@@ -147,9 +148,9 @@ func TestAnErasureAtAFormerSiteReachesWhatHasMoved(t *testing.T) {
 	second := move(t, p, "PAR", first)
 	p.Set(t, second, "order_number", "Harmless")
 	third := move(t, p, p.Actor().Site, second)
-	erase(t, p, first, desk.ErasureRequest{Field: "model"})
-	erase(t, p, first, desk.ErasureRequest{Field: "order_number"})
-	erase(t, p, first, desk.ErasureRequest{Field: "notes", Item: p.Record(t, first).Fields["notes"].Items[0].ID})
+	erase(t, p, first, erasure.Request{Field: "model"})
+	erase(t, p, first, erasure.Request{Field: "order_number"})
+	erase(t, p, first, erasure.Request{Field: "notes", Item: p.Record(t, first).Fields["notes"].Items[0].ID})
 	for _, id := range []string{second, third} {
 		waitUntilErased(t, p, id, "Secret")
 		p.WaitForField(t, id, "order_number", "Harmless")

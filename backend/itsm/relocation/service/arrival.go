@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/lineage"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/succession"
@@ -74,7 +75,7 @@ func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, recoverySettled bool
 	var drafts []record.Draft
 	from, _ := sitemove.MovedFrom(state)
 	others, records := []record.ID{from, parentOf(state)}, d.RecordsFrom(r)
-	if survivor := records.Survivor(state); survivor != nil {
+	if survivor := merging.Survivor(records, state); survivor != nil {
 		others = append(others, survivor.ID)
 	}
 	if err := records.Err(); err != nil {

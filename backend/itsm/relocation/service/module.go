@@ -3,6 +3,7 @@ package service
 
 import (
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -52,7 +53,7 @@ func moveJob() desk.Job {
 			if err != nil || sitemove.MovedTo(c.State) == "" || !isForwarded(c.State) {
 				return drafts, err
 			}
-			late, err := desk.LateEditDrafts(c.Desk, c.State)
+			late, err := offline.LateEditDrafts(c.Desk, c.State)
 			return append(drafts, late...), err
 		},
 	}

@@ -11,6 +11,8 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	peopleservice "holdfast/backend/itsm/people/service"
 	"holdfast/backend/service/metrics"
@@ -87,8 +89,8 @@ func TestAConvertedTicketKeepsItsConversationLinksAndBreach(t *testing.T) {
 	if p.Merge(t, uuid.MustParse(first), nil).Changed != 0 {
 		t.Error("the conversion was undone like a merge")
 	}
-	erasure := desk.ErasureRequest{Field: "description", Why: "Private"}
-	if _, err := p.Desk().Erase(t.Context(), p.Actor(), uuid.MustParse(id), erasure); err != nil {
+	erasing := erasure.Request{Field: "description", Why: "Private"}
+	if _, err := erasure.Erase(t.Context(), p.Desk(), p.Actor(), uuid.MustParse(id), erasing); err != nil {
 		t.Fatal(err)
 	}
 	p.WaitForField(t, first, "description", record.Removed)
@@ -161,7 +163,7 @@ func TestAConversionAndADecisionMakeOneConflictThatCanBeApplied(t *testing.T) {
 		if parked := ticketView(t, p, uuid.MustParse(id)).Parked; len(parked) != 1 {
 			t.Fatalf("%s: the conflicts are %+v", status, parked)
 		}
-		if _, err := p.Desk().Retry(t.Context(), p.Actor(), second); err != nil {
+		if _, err := offline.Retry(t.Context(), p.Desk(), p.Actor(), second); err != nil {
 			t.Fatal(err)
 		}
 		p.Settle(t)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/desktest"
@@ -237,7 +238,7 @@ func TestWhoeverRequestsForAColleagueHasNoVote(t *testing.T) {
 		t.Error("she votes on it")
 	}
 	h.Force("a", desktest.Ana, state.ID, "edit", desktest.ApproveMutation())
-	h.Expect(record.Parked, string(desk.ApprovalOpen))
+	h.Expect(record.Parked, string(approvals.ApprovalOpen))
 	desktest.Must(t, h.CastVote("c", desktest.Cleo, state.ID, true, ""))
 	h.ExpectApproval(state.ID, "approved", 0)
 }

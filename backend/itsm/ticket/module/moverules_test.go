@@ -15,6 +15,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/testtier"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -37,8 +38,9 @@ func withTwoSites(t *testing.T) *desktest.Harness {
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := h.Membership().Admit(
-		t.Context(), desk.DeviceInfo{Key: h.DeviceKey("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem},
+	if _, err := membership.Admit(
+		t.Context(), h.Desk,
+		membership.DeviceInfo{Key: h.DeviceKey("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem},
 		"Cem", false,
 	); err != nil {
 		t.Fatal(err)

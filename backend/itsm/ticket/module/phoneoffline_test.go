@@ -10,7 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/site"
 	"holdfast/backend/site/conflict"
 	"holdfast/backend/site/phone"
@@ -178,8 +178,8 @@ func TestAPhoneDoesNotBringBackAnErasedText(t *testing.T) {
 					saw["seen"] = c.seenNow(id, field)
 				}
 				c.desktop.Clock.Advance(time.Minute)
-				erasure := desk.ErasureRequest{Field: field, Why: "A password"}
-				if _, err := c.desktop.Desk().Erase(t.Context(), c.desktop.Actor(), uuid.MustParse(id), erasure); err != nil {
+				erasing := erasure.Request{Field: field, Why: "A password"}
+				if _, err := erasure.Erase(t.Context(), c.desktop.Desk(), c.desktop.Actor(), uuid.MustParse(id), erasing); err != nil {
 					t.Fatal(err)
 				}
 				c.desktop.WaitCommitted(t)

@@ -11,7 +11,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/apptest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/site"
 	"holdfast/backend/site/conflict"
 	"holdfast/backend/site/phone"
@@ -142,8 +142,8 @@ func TestAPhoneLearnsThatItsParkedTextWasErased(t *testing.T) {
 		t.Fatal("the text counts as erased too early")
 	}
 	for _, note := range c.desktop.CommittedRecord(t, c.job).Fields["notes"].Items {
-		erasure := desk.ErasureRequest{Field: "notes", Item: note.ID, Why: "A password"}
-		if _, err := c.desktop.Desk().Erase(t.Context(), c.desktop.Actor(), uuid.MustParse(c.job), erasure); err != nil {
+		erasing := erasure.Request{Field: "notes", Item: note.ID, Why: "A password"}
+		if _, err := erasure.Erase(t.Context(), c.desktop.Desk(), c.desktop.Actor(), uuid.MustParse(c.job), erasing); err != nil {
 			t.Fatal(err)
 		}
 	}

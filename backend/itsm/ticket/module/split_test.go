@@ -8,7 +8,7 @@ import (
 
 	"holdfast/app/apptest"
 	"holdfast/backend/core/waittest"
-	"holdfast/backend/desk"
+	"holdfast/backend/desk/erasure"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -53,8 +53,8 @@ func splitMessage(t *testing.T, p *apptest.App, id, item, title string) string {
 func eraseContent(t *testing.T, p *apptest.App, id, field string, item record.ID) {
 	t.Helper()
 	p.Settle(t)
-	request := desk.ErasureRequest{Field: field, Item: item, Why: "Asked for"}
-	if _, err := p.Desk().Erase(t.Context(), p.Actor(), uuid.MustParse(id), request); err != nil {
+	request := erasure.Request{Field: field, Item: item, Why: "Asked for"}
+	if _, err := erasure.Erase(t.Context(), p.Desk(), p.Actor(), uuid.MustParse(id), request); err != nil {
 		t.Fatal(err)
 	}
 	p.Settle(t)

@@ -46,7 +46,7 @@ func ReplyToChildren(
 	if err != nil {
 		return nil, err
 	}
-	children = d.Restrictions().CascadeTargets(actor.Person, parent, children)
+	children = d.CascadeTargets(actor.Person, parent, children)
 	if answer.IncludeParent {
 		children = append(children, parent)
 	}

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
@@ -79,7 +80,7 @@ func whyNotConvertible(d *desk.Desk, r record.Reader, state *record.State) i18n.
 		return i18n.T("ticket.convertFinished", "Only an open ticket can be converted. Reopen it, or create a follow-up.")
 	case state.Shown(ticket.FieldMajor).AsFlag():
 		return i18n.T("ticket.convertMajor", "A major incident cannot be converted. Create a linked request instead.")
-	case d.Approvals().LacksApproval(state):
+	case approvals.LacksApproval(d, state):
 		return i18n.T("ticket.convertUnapproved", "This request needs approval. It can be converted once it has been approved.")
 	}
 	return i18n.Text{}
@@ -117,7 +118,7 @@ func guardConversion(c *desk.GuardContext) (*record.Reason, error) {
 	team := values[next][record.FieldRestrictedTo].AsRef()
 	if team == (record.ID{}) { // a default restriction would put the two records into different spaces
 		var err error
-		if team, err = c.Desk.Restrictions().DefaultRestriction(c.Reader, kind, values[next]); err != nil {
+		if team, err = c.Desk.DefaultRestriction(c.Reader, kind, values[next]); err != nil {
 			return nil, err
 		}
 	}

@@ -31,7 +31,7 @@ func CostOf(currency string, price form.Price) *FormCost {
 // RequestCost returns the total price of a request that was submitted through a form and the prices of its answers, or nil if it has none.
 // Both are also nil once the description or the form has changed, because they could then contradict the prices in the description.
 func RequestCost(v *site.Services, state *record.State) (total *FormCost, prices []AnswerPrice) {
-	submission := v.Desk.Approvals().FormOf(state)
+	submission := v.Desk.FormOf(state)
 	if submission == nil || !submission.IsDescribedBy(state.Shown(trait.FieldDescription).AsText()) {
 		return nil, nil
 	}

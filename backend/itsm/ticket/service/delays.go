@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/approval"
@@ -31,11 +32,11 @@ func listDelays(_ context.Context, r *site.ReadContext, _ time.Time) ([]site.Del
 // awaitsFulfilmentTasks reports whether the leader will create the tasks of a request's form once it has the tentative edits: the
 // request is provisionally approved, or it is new and needs no approval.
 func awaitsFulfilmentTasks(r *site.ReadContext, state *record.State) bool {
-	submission := r.Desk.Approvals().FormOf(state)
+	submission := r.Desk.FormOf(state)
 	if submission == nil || len(submission.FulfilmentTasks()) == 0 || !r.Desk.IsActive(state) {
 		return false
 	}
-	if status := r.Desk.Approvals().ApprovalOf(state, r.Actor.Person); status != nil {
+	if status := approvals.Of(r.Desk, state, r.Actor.Person); status != nil {
 		return status.Provisional && status.Result.Outcome == approval.Approved
 	}
 	policy := submission.Approvers(state.Text(trait.FieldDescription))

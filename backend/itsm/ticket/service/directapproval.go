@@ -26,7 +26,7 @@ type DirectApproval struct {
 
 // BuildDirectApproval returns the direct approval that a ticket still needs, or nil.
 func BuildDirectApproval(v *site.Services, state *record.State) *DirectApproval {
-	direct := v.Desk.Approvals().DirectApprovalOf(state)
+	direct := v.Desk.DirectApprovalOf(state)
 	if direct == nil {
 		return nil
 	}

@@ -187,7 +187,7 @@ func (f *fulfilment) isAsImported() bool {
 
 // createTasks returns the mutations that create all tasks of the form. Those without predecessors start open.
 func (f *fulfilment) createTasks() ([]record.Mutation, error) {
-	submission := f.desk.Approvals().FormOf(f.request)
+	submission := f.desk.FormOf(f.request)
 	if submission == nil {
 		return nil, nil
 	}
@@ -329,7 +329,7 @@ func (f *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutat
 
 // resolutionText returns the form's completion text, or else a standard one. The requester reads it, so it names no tasks.
 func (f *fulfilment) resolutionText() string {
-	if submission := f.desk.Approvals().FormOf(f.request); submission != nil && submission.CompletionMessage() != "" {
+	if submission := f.desk.FormOf(f.request); submission != nil && submission.CompletionMessage() != "" {
 		return submission.CompletionMessage()
 	}
 	return f.desk.Locale().Text(i18n.T("ticket.requestFulfilled", "Your request has been fulfilled."))

@@ -6,7 +6,9 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/desk/lineage"
+	"holdfast/backend/desk/merging"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -91,7 +93,7 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 		// Choosing between the targets of two concurrent merges combines nothing new, and must always be possible.
 		merges := state.Fields[m.Field].Values
 		isSettling := slices.ContainsFunc(merges, func(held record.Held) bool { return held.Value.Equal(m.Value) })
-		if why := d.MergeObstacle(state, other); !why.IsZero() && !isSettling {
+		if why := merging.MergeObstacle(d, state, other); !why.IsZero() && !isSettling {
 			return refuse(why)
 		}
 		if hidesOpenTicket(d, state, other) {
@@ -136,8 +138,8 @@ func orderObstacle(d *desk.Desk, duplicate, target *record.State) i18n.Text {
 	differs := func(field string) bool { return !duplicate.Shown(field).Equal(target.Shown(field)) }
 	ordered := []string{trait.FieldCaller, trait.FieldService, trait.FieldForm, trait.FieldAnswers, trait.FieldDescription}
 	switch {
-	case !d.Approvals().IsOrder(duplicate):
-	case !d.Approvals().IsOrder(target):
+	case !approvals.IsOrder(d, duplicate):
+	case !approvals.IsOrder(d, target):
 		return i18n.T(
 			"ticket.mergeHidesOrder",
 			"{{.order}} needs its own approval or fulfilment, which {{.target}} cannot replace. Merge the other way round, or link them.",

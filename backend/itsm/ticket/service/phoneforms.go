@@ -78,7 +78,7 @@ func ParsePhoneTicket(
 	}
 	assignee, team := c.Fields[trait.FieldAssignee].AsRef(), c.Fields[record.FieldRestrictedTo].AsRef()
 	if team == (record.ID{}) {
-		team, err = v.Desk.Restrictions().DefaultRestriction(v.Desk.Views(), kind, c.Fields)
+		team, err = v.Desk.DefaultRestriction(v.Desk.Views(), kind, c.Fields)
 	}
 	if v.Desk.IsInactive(assignee) || team != (record.ID{}) && !identity.IsMember(v.Desk.Views(), assignee, team) {
 		delete(c.Fields, trait.FieldAssignee)

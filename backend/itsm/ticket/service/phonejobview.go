@@ -166,7 +166,7 @@ func buildPhoneJob(
 	job := PhoneJob{
 		JobView: visits.Job, Assigned: state.Ref(trait.FieldAssignee) == v.Actor.Person, RestrictedTo: v.Ref(state.RestrictedTo()),
 		Description: v.RenderMarkdown(state.Text(trait.FieldDescription)), Devices: []PhoneJobAsset{},
-		HoldReason: state.Text(trait.FieldHoldReason), OpenQuestions: v.Desk.Approvals().OpenQuestions(state),
+		HoldReason: state.Text(trait.FieldHoldReason), OpenQuestions: v.Desk.OpenQuestions(state),
 		Entries: slices.DeleteFunc(visits.Entries, func(entry TimeEntry) bool { return !entry.Mine }),
 	}
 	if start, end := ticket.SlotFields(state.Kind); job.Start != nil {

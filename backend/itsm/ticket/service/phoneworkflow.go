@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -94,7 +95,7 @@ func (job *PhoneJob) AddWorkflow(v *site.Services, state *record.State, forms Ph
 	job.Statuses = []PhoneJobStatus{}
 	editable := slices.Clone(phoneTicketFields)
 	for _, status := range statuses {
-		offered, err := v.Desk.OfferedTransitionsAt(inStatus(state, status.Key), trait.FieldStatus, v.Actor.Person, v.Now())
+		offered, err := approvals.OfferedTransitionsAt(v.Desk, inStatus(state, status.Key), trait.FieldStatus, v.Actor.Person, v.Now())
 		if err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/lineage"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/entryfile"
 	"holdfast/backend/engine/link"
@@ -106,7 +107,7 @@ func splitCreation(records *desk.RecordCache, actor desk.Actor, holder *record.S
 	c := desk.CreationLike(records.Desk(), current, kind, func(field string) bool {
 		return field == trait.FieldTeam || field == ticket.FieldChannel
 	})
-	c.Action, c.Fields[trait.FieldSplitFrom] = desk.ActionSplit, record.Ref(holder.ID)
+	c.Action, c.Fields[trait.FieldSplitFrom] = offline.ActionSplit, record.Ref(holder.ID)
 	c.Fields[record.FieldRestrictedTo] = record.Ref(cmp.Or(holder.RestrictedTo(), current.RestrictedTo()))
 	c.Elements[record.FieldLinks] = []record.Value{record.Link{As: link.RelatesTo, To: current.ID}.Value()}
 	if m.Value.AsNamed()[trait.ItemMailed].AsFlag() || len(c.Fields[ticket.FieldChannel]) == 0 {
@@ -172,7 +173,7 @@ func copyFiles(d *desk.Desk, holder *record.State, m *splitMessage, to record.ID
 
 // isRepeatedSplit reports whether somebody else has already split the message into a ticket of the same kind and title.
 func isRepeatedSplit(r record.Reader, e *record.Edit) (bool, error) {
-	if e.Action != desk.ActionSplit || len(e.Mutations) == 0 {
+	if e.Action != offline.ActionSplit || len(e.Mutations) == 0 {
 		return false, nil
 	}
 	made, err := r.Committed(e.Mutations[0].Record)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	relocation "holdfast/backend/itsm/relocation/service"
@@ -99,7 +100,7 @@ func ViewWithoutMail(ctx context.Context, v *site.Services, state *record.State)
 		Clocks:     SlaClocks(v, state),
 	}
 	view.Cost, view.AnswerPrices = RequestCost(v, state)
-	steps, err := v.Desk.OfferedTransitionsAt(state, trait.FieldStatus, v.Actor.Person, v.Now())
+	steps, err := approvals.OfferedTransitionsAt(v.Desk, state, trait.FieldStatus, v.Actor.Person, v.Now())
 	if err != nil {
 		return view, err
 	}
@@ -107,9 +108,9 @@ func ViewWithoutMail(ctx context.Context, v *site.Services, state *record.State)
 	if view.CanAccept, err = v.Desk.CanAccept(state, v.Actor.Person); err != nil {
 		return view, err
 	}
-	view.Approval, view.Unasked = v.ApprovalView(state), v.Desk.Approvals().IsUnasked(state)
+	view.Approval, view.Unasked = v.ApprovalView(state), v.Desk.IsUnasked(state)
 	view.DirectApproval = BuildDirectApproval(v, state)
-	view.DirectDecision = v.Desk.Approvals().HasProvisionalDirectDecision(state)
+	view.DirectDecision = approvals.HasProvisionalDirectDecision(v.Desk, state)
 	view.Description = v.RenderMarkdown(state.Text("description"))
 	view.Conversation, view.Files = v.Conversation(state), site.DescriptionFiles(state)
 	if err := AddMergeInfo(v, state, &view); err != nil {

@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -30,7 +31,7 @@ func OwnEntry(state *record.State, item string, person record.ID) (*record.Item,
 	if err != nil {
 		return nil, err
 	}
-	if note := desk.WithheldReply(state, id); note != nil {
+	if note := offline.WithheldReply(state, id); note != nil {
 		id = note.ID
 	}
 	entries := slices.Concat(state.Fields[trait.FieldReplies].Items, state.Fields[trait.FieldNotes].Items)

@@ -189,7 +189,7 @@ func PrintVisitReport(v *site.Services, p *pdf.Document, state *record.State, lo
 	files := print.For(v).Attachments(p, []*record.State{state}, localizer, false)
 	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
 		p.Heading(localizer.Text(i18n.T("visit.description", "Reported issue")))
-		files.PrintText(v.Desk.Approvals().FormOf(state).Display(text, localizer.Locale))
+		files.PrintText(v.Desk.FormOf(state).Display(text, localizer.Locale))
 	}
 	PrintTimes(p, &visits, localizer, day)
 	PrintTimeEntries(p, &visits, localizer)

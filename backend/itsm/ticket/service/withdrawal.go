@@ -50,7 +50,7 @@ func Resubmission(d *desk.Desk, state *record.State) []record.Mutation {
 	lacksFields := func(step workflow.Transition) bool {
 		return len(d.FieldsLacking(machine, state, step.From, step.To)) > 0
 	}
-	path := d.Approvals().ResubmissionPath(machine, state)
+	path := d.ResubmissionPath(machine, state)
 	if len(path) == 0 || slices.ContainsFunc(path, lacksFields) {
 		return nil
 	}

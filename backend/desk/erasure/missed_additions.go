@@ -1,0 +1,99 @@
+package erasure
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+)
+
+// An erasure that was saved offline can arrive after edits of its field that its author never saw. It names in Seen the field's last
+// committed edit, and then the tentative ones, so that the leader can tell those additions from what is meant to go.
+
+// seenByErasure returns the Seen of a person's erasure of a field.
+func seenByErasure(d *desk.Desk, state *record.State, field string, eraser record.ID) (seen []record.EditID) {
+	for _, row := range editsOfField(d, state, field) {
+		if row.Commit > 0 {
+			seen = []record.EditID{row.Edit}
+		} else if row.Author != eraser && len(seen) > 0 {
+			seen = append(seen, row.Edit)
+		}
+	}
+	return seen
+}
+
+// editsOfField returns the history rows of a field and its draft.
+func editsOfField(d *desk.Desk, state *record.State, field string) []record.Change {
+	rows, _ := d.History(state.ID) // without it, an erasure takes the whole field
+	draft := cmp.Or(d.RulesOf(state.Kind).Drafts[field], field)
+	return slices.DeleteFunc(slices.Clone(rows), func(row record.Change) bool {
+		return row.Field != field && row.Field != draft || row.Action == record.ActionRedact
+	})
+}
+
+// missedBy returns the last text of each person that an erasure has missed, and the lines that it is meant for.
+func missedBy(d *desk.Desk, state *record.State, e *record.Edit, m *record.Mutation) (missed []record.Change, meant string) {
+	if m.Op != record.OpRedact || len(m.Seen) == 0 || m.Item != (record.ID{}) {
+		return nil, ""
+	}
+	rows, isSet := editsOfField(d, state, m.Field), state.Fields[m.Field].Rule == record.RuleSet
+	texts, hasReachedSeen := map[string]string{}, false
+	for _, row := range rows {
+		field, isFirstSeen := state.Fields[row.Field], row.Edit == m.Seen[0]
+		switch hasReachedSeen = hasReachedSeen || isFirstSeen; {
+		case row.To.IsErased(), row.Commit == 0 && !field.HasArrived(row.Edit): // KeepErased meets an edit that arrives later
+		case (isFirstSeen || !hasReachedSeen) && !isSet:
+			texts[row.Field] = row.To.AsText()
+		case !hasReachedSeen, slices.Contains(m.Seen, row.Edit), row.Author == e.Author, row.Author == record.ID{}:
+			meant += "\n" + newLines(row.From.AsText(), row.To.AsText())
+		case isSet:
+			missed = append(missed, row)
+		default:
+			missed = append(slices.DeleteFunc(missed, func(earlier record.Change) bool { return earlier.Author == row.Author }), row)
+		}
+	}
+	return missed, strings.Join(slices.Collect(maps.Values(texts)), "\n") + meant
+}
+
+// rescueMissedAdditions keeps as notes, in their authors' names, the lines that people added to a text before its erasure arrived.
+func rescueMissedAdditions(c *desk.EffectContext) (notes []record.Mutation) {
+	if !IsErasure(c.Edit) {
+		return nil
+	}
+	m := &c.Edit.Mutations[0]
+	state, _ := c.Reader.Committed(m.Record) // the evaluation has just read it
+	if state == nil || rescueList(c.Desk, state.Kind) == "" {
+		return nil
+	}
+	missed, meant := missedBy(c.Desk, state, c.Edit, m)
+	for _, row := range missed {
+		if addedLines(meant, row.To.AsText()) == "" {
+			continue
+		}
+		note := RescuingNote(c.Desk, row.Edit, state, record.Pair{Field: row.Field, Value: row.To}, record.Text(meant))
+		note.By, note.Item = row.Author, uuid.NewSHA1(note.Item, []byte(strconv.Itoa(len(notes)))) // one edit may add several tags
+		notes, meant = append(notes, note), meant+"\n"+newLines(meant, row.To.AsText())
+	}
+	return notes
+}
+
+// spareMissedValue limits an erasure to a field's past if a record without notes has got a value since that shares no word with it.
+func spareMissedValue(d *desk.Desk, state *record.State, e *record.Edit, m *record.Mutation) {
+	held := state.Fields[m.Field].Values
+	if len(held) == 0 || rescueList(d, state.Kind) != "" {
+		return
+	}
+	missed, meant := missedBy(d, state, e, m)
+	if !slices.ContainsFunc(held, func(h record.Held) bool {
+		isMissed := slices.ContainsFunc(missed, func(row record.Change) bool { return row.Edit == h.Edit })
+		return !isMissed || addedLines(meant, h.Value.AsText()) != strings.TrimSpace(h.Value.AsText())
+	}) {
+		m.Op = record.OpRedactSparing
+	}
+}
