@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/conversion"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
@@ -127,4 +128,15 @@ func ConvertedStatus(d *Desk, former, converted *record.State, formerStatus stri
 		return ""
 	}
 	return status
+}
+
+// beforeTentativeConversions returns the newest committed record of a ticket, or id if there is none. What belongs to that one stays with
+// the ticket even if a conversion is parked.
+func (d *Desk) beforeTentativeConversions(id record.ID) record.ID {
+	for _, state := range lineage.Family(d.Views(), d.Records().Get(id), lineage.Conversion) {
+		if !d.IsTentative(state.ID, state.Created.Edit) {
+			return state.ID
+		}
+	}
+	return id
 }

@@ -1,6 +1,6 @@
 // Package desk is the generic core of the service desk. On the author's device it validates what people want to do and saves it as
 // edits. On the Raft leader it decides those edits: it checks permissions and workflows, and derives their consequences. It imports no
-// ITSM area; each area adds its rules through a Module.
+// ITSM area; each area adds its rules through a Module, and so do the packages below this one.
 package desk
 
 import (
@@ -8,6 +8,7 @@ import (
 	"context"
 	"iter"
 	"log/slog"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -407,6 +408,10 @@ func (d *Desk) CreationDraft(actor Actor, c Creation) (record.Draft, record.ID, 
 	given := c.Fields
 	if err := d.validator().completeCreation(actor, kind, &c); err != nil {
 		return record.Draft{}, record.ID{}, err
+	}
+	if c.Kind == task.Task && len(c.Fields[task.FieldFor]) > 0 {
+		c.Fields = maps.Clone(c.Fields)
+		c.Fields[task.FieldFor] = record.Ref(d.beforeTentativeConversions(c.Fields[task.FieldFor].AsRef()))
 	}
 	mutations, err := d.validator().creationMutations(kind, c)
 	if err != nil {

@@ -160,7 +160,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 		return state, nil
 	}
 	return d.Edit(ctx, actor, Intent{Record: id, Action: "link", Mutations: []record.Mutation{{
-		Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: to}.Value(),
+		Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: d.beforeTentativeConversions(to)}.Value(),
 	}}})
 }
 

@@ -195,9 +195,9 @@ func IsMovable(kinds record.Catalogue, kind string) bool {
 }
 
 // keepsMovedRecord reports whether records of a kind still refer to what target left behind when it moved. A document such as a
-// signed receipt does, because its site must still be able to print it.
+// signed receipt does, because its site must still be able to print it, and so does a task, because it moves too.
 func keepsMovedRecord(d *Desk, kind string, target *record.State) bool {
-	return d.RulesOf(kind).Repeat != nil && sitemove.MovedTo(target) != ""
+	return (d.RulesOf(kind).Repeat != nil || kind == task.Task) && sitemove.MovedTo(target) != ""
 }
 
 // IsArrival reports whether an edit creates a moved record at its new site.

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/task"
@@ -55,7 +56,9 @@ func (d *Desk) TasksWithMerged(parent record.ID) ([]*record.State, error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, tasks...)
+		all = append(all, slices.DeleteFunc(tasks, func(one *record.State) bool { // 0.4 gave a moved asset both records of its tasks
+			return sitemove.MovedTo(one) != "" && one.Space.Site() != member.Space.Site()
+		})...)
 	}
 	return all, nil
 }

@@ -141,7 +141,7 @@ var mutants = []mutant{
 		"here, nil); len(following) > 0 {",
 		"here, nil); len(following) > 1 {",
 	},
-	{"a ticket arrives that was not sent", "backend/desk/sitemove.go", "\tif !isArrival(e) {\n", "\tif isArrival(e) {\n"},
+	{"a ticket arrives that was not sent", "backend/desk/sitemove.go", "\tif !IsArrival(e) {\n", "\tif IsArrival(e) {\n"},
 	{
 		"a number from before a recovery is forgotten",
 		"backend/engine/store/withdraw.go",

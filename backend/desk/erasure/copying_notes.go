@@ -116,7 +116,7 @@ func repeats(entry, text string) bool {
 func hasCopyingNotes(d *desk.Desk, state *record.State) bool { return len(copyingNotes(d, state)) > 0 }
 
 // eraseCopyingNotes proposes to erase the notes whose original a person has erased since. The leader does it, because that person's device
-// may not have had the note.
+// may not have had the note. The note with which a moved record arrived also goes with an erasure that the leader has repeated.
 func eraseCopyingNotes(c *desk.JobContext) (drafts []record.Draft, err error) {
 	notes := copyingNotes(c.Desk, c.State)
 	if len(notes) == 0 {
@@ -127,8 +127,8 @@ func eraseCopyingNotes(c *desk.JobContext) (drafts []record.Draft, err error) {
 	for _, note := range notes {
 		since := rows[slices.IndexFunc(rows, func(row record.Change) bool { return row.Edit == note.Edit })+1:]
 		if slices.ContainsFunc(since, func(row record.Change) bool {
-			return row.Action == record.ActionRedact && row.Field == note.field && row.Commit > 0 && row.Author != (record.ID{}) &&
-				(!note.isRescued || row.Author == note.Author)
+			return row.Action == record.ActionRedact && row.Field == note.field && row.Commit > 0 &&
+				(row.Author != record.ID{} || note.Edit == c.State.Created.Edit) && (!note.isRescued || row.Author == note.Author)
 		}) {
 			drafts = append(drafts, desk.SystemDraft(c.State.Space, record.ActionRedact, []record.Mutation{{
 				Op: record.OpRedact, Record: c.State.ID, Field: trait.FieldNotes, Item: note.ID, Value: why,

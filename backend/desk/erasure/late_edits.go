@@ -3,7 +3,6 @@ package erasure
 import (
 	"bytes"
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -26,7 +25,6 @@ const itemErasedField = "erased_field"
 func KeepErased(d *desk.Desk, state *record.State, e *record.Edit, mutations []record.Mutation) ([]record.Mutation, *record.Reason) {
 	if IsErasure(e) && mutations[0].Record == state.ID {
 		eraseHistoryOfEmptySet(state, &mutations[0])
-		spareMissedValue(d, state, e, &mutations[0])
 	}
 	isLate := func(m record.Mutation) bool { return m.Record == state.ID && len(ErasedFields(d, state, &m)) > 0 }
 	if e.Author == (record.ID{}) || !slices.ContainsFunc(mutations, isLate) {
@@ -204,98 +202,7 @@ func wasJustApplied(d *desk.Desk, state *record.State, row *record.Change) bool 
 		!slices.ContainsFunc(rescuedTexts(d, state), func(note record.Item) bool { return note.Edit == row.Edit })
 }
 
-// isRescued reports whether a history row is that of a text which KeepErased did not apply.
+// isRescued reports whether a history row is that of a text or entry that was not applied, because it was erased.
 func isRescued(row *record.Change) bool {
-	return row.Result == record.Merged && row.To.AsText() == record.Removed
-}
-
-// mayHaveLateCopies reports whether an edit may have met an erasure in a record.
-func mayHaveLateCopies(d *desk.Desk, state *record.State) bool {
-	for name := range state.Fields {
-		if state.Shown(name).Equal(erasedText) {
-			return true
-		}
-	}
-	return len(rescuedTexts(d, state)) > 0
-}
-
-// eraseLateCopies proposes to erase a field's past again if an edit has arrived since that was parked or turned into a note. That
-// edit's payload still holds the erased text.
-func eraseLateCopies(c *desk.JobContext) (drafts []record.Draft, err error) {
-	if !mayHaveLateCopies(c.Desk, c.State) && !hasParkedEdits(c.Desk, c.State.ID) {
-		return nil, nil
-	}
-	rows, _ := c.Desk.History(c.State.ID)
-	due := map[string]bool{} // has every field that was ever erased, so that typing the placeholder gives nobody the right to erase
-	for _, row := range rows {
-		if row.Action == record.ActionRedact {
-			due[row.Field] = false
-			if draft := c.Desk.RulesOf(c.State.Kind).Drafts[row.Field]; draft != "" && !due[draft] {
-				due[draft] = false // a first draft repeats the text, although there was no draft to erase
-			}
-		} else if _, wasErased := due[row.Field]; wasErased && isRescued(&row) {
-			due[row.Field] = true
-		}
-	}
-	if len(due) > 0 && c.Desk.Spaces() != nil {
-		if err := markParkedCopies(c, rows, due); err != nil {
-			return nil, err
-		}
-	}
-	maps.DeleteFunc(due, func(_ string, isDue bool) bool { return !isDue })
-	for _, field := range slices.Sorted(maps.Keys(due)) {
-		drafts = append(drafts, desk.SystemDraft(c.State.Space, record.ActionRedact, []record.Mutation{{
-			Op: record.OpRedactSparing, Record: c.State.ID, Field: field, Value: record.Text("An offline edit repeated the erased text."),
-		}}))
-	}
-	return drafts, nil
-}
-
-func hasParkedEdits(d *desk.Desk, id record.ID) bool {
-	if d.Tables() == nil {
-		return false
-	}
-	row, isListed := d.Tables().Row(id)
-	return !isListed || row.Parked > 0
-}
-
-// markParkedCopies sets due for those of its fields whose erased text a parked edit may repeat, even one that has been settled.
-func markParkedCopies(c *desk.JobContext, rows []record.Change, due map[string]bool) error {
-	mark := func(e *record.Edit, _ *record.Outcome) {
-		copied := record.CopyIn(e.Mutations, c.State.ID)
-		for _, m := range WithoutErased(e.Mutations) {
-			var stale []string
-			isIntact := func(row record.Change) bool { return row.Field == m.Field && row.To.Equal(m.Value) }
-			if m.Record == c.State.ID {
-				stale = ErasedFields(c.Desk, c.State, &m)
-			} else if m.Record == copied && len(m.Value) > 0 && !slices.ContainsFunc(rows, isIntact) {
-				stale = []string{m.Field}
-			}
-			for _, field := range stale {
-				if _, wasErased := due[field]; wasErased {
-					due[field] = true
-				}
-			}
-		}
-	}
-	for _, row := range rows {
-		if row.Action == record.ActionRedact && row.Commit == 0 {
-			delete(due, row.Field) // its erasure is under way
-		}
-		if row.Result == record.Parked && row.Field == "" {
-			if edit, _ := c.Desk.Spaces().Edit(row.Edit); edit != nil { // otherwise it has left the log
-				mark(edit, nil)
-			}
-		}
-	}
-	return c.Desk.Spaces().EachParkedIn(c.State.Space, mark)
-}
-
-// MayRepeatErased reports whether parked edits hold a text that is based on one which has been erased since.
-func MayRepeatErased(d *desk.Desk, parked ...*record.Edit) bool {
-	isStale := func(m record.Mutation) bool {
-		state, err := d.Store().Committed(m.Record)
-		return err != nil || state != nil && len(ErasedFields(d, state, &m)) > 0
-	}
-	return slices.ContainsFunc(parked, func(e *record.Edit) bool { return slices.ContainsFunc(WithoutErased(e.Mutations), isStale) })
+	return row.Result == record.Merged && row.To.IsErased()
 }

@@ -61,39 +61,31 @@ func missedBy(d *desk.Desk, state *record.State, e *record.Edit, m *record.Mutat
 	return missed, strings.Join(slices.Collect(maps.Values(texts)), "\n") + meant
 }
 
-// rescueMissedAdditions keeps as notes, in their authors' names, the lines that people added to a text before its erasure arrived.
-func rescueMissedAdditions(c *desk.EffectContext) (notes []record.Mutation) {
+// rescueMissedAdditions keeps, in their authors' names, the lines that people added to a text before its erasure arrived. They become
+// notes, or the field's value in a record without notes.
+func rescueMissedAdditions(c *desk.EffectContext) (rescued []record.Mutation) {
 	if !IsErasure(c.Edit) {
 		return nil
 	}
 	m := &c.Edit.Mutations[0]
 	state, _ := c.Reader.Committed(m.Record) // the evaluation has just read it
-	if state == nil || rescueList(c.Desk, state.Kind) == "" {
+	if state == nil {
 		return nil
 	}
 	missed, meant := missedBy(c.Desk, state, c.Edit, m)
 	for _, row := range missed {
-		if addedLines(meant, row.To.AsText()) == "" {
-			continue
+		added, field := addedLines(meant, row.To.AsText()), record.Definition{Name: row.Field, Rule: state.Fields[row.Field].Rule}
+		switch {
+		case added == "":
+		case rescueList(c.Desk, state.Kind) != "":
+			note := RescuingNote(c.Desk, row.Edit, state, record.Pair{Field: row.Field, Value: row.To}, record.Text(meant))
+			note.By, note.Item = row.Author, uuid.NewSHA1(note.Item, []byte(strconv.Itoa(len(rescued)))) // one edit may add several tags
+			rescued, meant = append(rescued, note), meant+"\n"+newLines(meant, row.To.AsText())
+		case field.Rule == record.RuleText, field.Rule != record.RuleSet && added == strings.TrimSpace(row.To.AsText()):
+			value := desk.Replacement(c.Touched[state.ID], &field, record.Text(added))
+			value.By = row.Author
+			rescued = []record.Mutation{value}
 		}
-		note := RescuingNote(c.Desk, row.Edit, state, record.Pair{Field: row.Field, Value: row.To}, record.Text(meant))
-		note.By, note.Item = row.Author, uuid.NewSHA1(note.Item, []byte(strconv.Itoa(len(notes)))) // one edit may add several tags
-		notes, meant = append(notes, note), meant+"\n"+newLines(meant, row.To.AsText())
 	}
-	return notes
-}
-
-// spareMissedValue limits an erasure to a field's past if a record without notes has got a value since that shares no word with it.
-func spareMissedValue(d *desk.Desk, state *record.State, e *record.Edit, m *record.Mutation) {
-	held := state.Fields[m.Field].Values
-	if len(held) == 0 || rescueList(d, state.Kind) != "" {
-		return
-	}
-	missed, meant := missedBy(d, state, e, m)
-	if !slices.ContainsFunc(held, func(h record.Held) bool {
-		isMissed := slices.ContainsFunc(missed, func(row record.Change) bool { return row.Edit == h.Edit })
-		return !isMissed || addedLines(meant, h.Value.AsText()) != strings.TrimSpace(h.Value.AsText())
-	}) {
-		m.Op = record.OpRedactSparing
-	}
+	return rescued
 }

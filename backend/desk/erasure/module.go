@@ -9,7 +9,9 @@ import (
 // Module returns the rules by which the leader completes an erasure.
 func Module() desk.Module {
 	return desk.Module{
-		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: rescueMissedAdditions}},
+		Effects: []desk.Effect{
+			{Stage: desk.AfterEdit, Derive: rescueMissedAdditions}, {Stage: desk.AfterEdit, Derive: rescueAfterConversion},
+		},
 		Jobs: []desk.Job{
 			{MayHaveWork: mayHaveLateCopies, Propose: eraseLateCopies}, {MayHaveWork: hasCopyingNotes, Propose: eraseCopyingNotes},
 			{MayHaveWork: mayQuoteErased, Propose: requestErasureReviews}, {MayHaveWork: mayShareErased, Propose: repeatErasures},

@@ -106,7 +106,8 @@ func (p Past) written(isWanted func(record.Origin) bool, withCurrent bool) (valu
 		}
 	}
 	for _, held := range p.Holder.Fields[p.Field].Values {
-		if withCurrent && isWanted(held.Origin) {
+		hasOthers := slices.ContainsFunc(held.Merged, func(edit record.EditID) bool { return !isWanted(record.Origin{Edit: edit}) })
+		if withCurrent && isWanted(held.Origin) && !hasOthers {
 			values = append(values, held.Value)
 		}
 	}

@@ -139,7 +139,9 @@ func before(r record.Reader, state *record.State, steps Step) (earlier []*record
 	if index, isIndex := r.(Index); isIndex && steps&TicketMerge != 0 {
 		for _, id := range index.NamingAsTarget(state) {
 			if duplicate := read(r, id); duplicate != nil && !duplicate.Archived {
-				if into, _ := MergedInto(r, duplicate); into == state.ID {
+				moved, _ := Next(r, duplicate, Move) // somebody who missed the merge may have moved it alone
+				if into, _ := MergedInto(r, duplicate); into == state.ID &&
+					(moved == nil || moved.Ref(conversion.FieldMergedInto) != into) {
 					earlier = append(earlier, duplicate)
 				}
 			}

@@ -26,6 +26,7 @@ func Module() desk.Module {
 		Guards: []desk.Guard{
 			{Stage: desk.ProtectedFacts, Check: guardMerges}, {Stage: desk.ProtectedFacts, Check: guardMovedMerges},
 			{Stage: desk.WholeEdit, Check: guardMergeObstacles},
+			{Stage: desk.OnLeader, Check: parkLateDecision}, {Stage: desk.OnLeader, Check: parkAfterUndo},
 		},
 		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: beginUndoing}},
 		Jobs: []desk.Job{{

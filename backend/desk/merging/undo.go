@@ -69,7 +69,7 @@ func IsReversal(action string) bool {
 	return action == desk.ActionUndo || action == desk.ActionUnmerge || action == desk.ActionFollowUnmerge
 }
 
-// beginUndoing marks a duplicate that is restored, by whichever route, for RecordCache.Unmerging.
+// beginUndoing marks a duplicate that is restored, by whichever route, for Unmerging.
 func beginUndoing(c *desk.EffectContext) (derived []record.Mutation) {
 	for i := range c.Edit.Mutations {
 		m := &c.Edit.Mutations[i]
@@ -145,7 +145,7 @@ func unmergedParts(c *desk.RecordCache, holder, duplicate, survivor *record.Stat
 	case holder.ID == survivor.ID:
 		groups = append(groups, returnedValues(c, duplicate, holder))
 	case holder.ID == duplicate.ID && !isMerged(holder):
-		groups = append(groups, regainedValues(c, holder))
+		groups = append(groups, regainedValues(c, holder), endedDecision(c, holder, survivor))
 	}
 	history := HistoryAtAllSites(c, holder)
 	byField := map[string][]record.Change{}
@@ -193,6 +193,8 @@ func returnedReference(
 ) (returned []record.Mutation) {
 	belongs := false
 	for _, row := range rows {
+		// A moved holder has named the duplicate since its arrival, which has no row here.
+		belongs = belongs || returned == nil && row.Action == desk.ActionFollowMerge && row.From.AsRef() == duplicate.ID
 		means, isRename := c.Desk().Means(holder, field, row.To, duplicate), row.Action == desk.ActionFollowRename
 		isOfSurvivor := isRename && (c.Desk().Means(holder, field, row.From, survivor) || c.Desk().Means(holder, field, row.To, survivor))
 		switch {
@@ -311,7 +313,8 @@ func reversal(d *desk.Desk, state *record.State, rows []record.Change, edits []r
 			at.element = cmp.Or(string(row.To), string(row.From))
 		}
 		switch _, known := before[at]; {
-		case !defined || !desk.IsMergedField(&field), row.From.Equal(row.To), desk.KeepsMeaning(row.Author, row.Action) && at.element == "":
+		case !defined || !desk.IsMergedField(&field), row.From.Equal(row.To) &&
+			!row.To.IsErased(), desk.KeepsMeaning(row.Author, row.Action) && at.element == "":
 		case !slices.Contains(edits, row.Edit):
 			delete(before, at)
 		case !known:
@@ -346,19 +349,4 @@ func takingBack(state *record.State, field *record.Definition, value record.Valu
 		}
 	}
 	return m
-}
-
-// continuedDecision returns a record's status and the fields that are decided together, if some edits have brought that status and others
-// have written one of those fields since. Taking back only a part would leave a borrower without a loan.
-func continuedDecision(d *desk.Desk, state *record.State, rows []record.Change, edits []record.EditID) []string {
-	together := d.RulesOf(state.Kind).Together
-	brought := slices.IndexFunc(rows, func(row record.Change) bool {
-		return row.Field == trait.FieldStatus && slices.Contains(edits, row.Edit)
-	})
-	if brought < 0 || !slices.ContainsFunc(rows[brought:], func(row record.Change) bool {
-		return slices.Contains(together, row.Field) && !slices.Contains(edits, row.Edit) && !desk.KeepsMeaning(row.Author, row.Action)
-	}) {
-		return nil
-	}
-	return append(slices.Clip(together), trait.FieldStatus)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/erasure"
 	"holdfast/backend/desk/lineage"
@@ -148,6 +149,13 @@ func parkEditOfMoved(c *desk.GuardContext) (*record.Reason, error) {
 			(state == nil || m.Op == record.OpTransition || len(erasure.ErasedFields(c.Desk, state, &m)) == 0)
 	}) {
 		return nil, err
+	}
+	if _, converts := conversion.In(c.Mutations); reason != nil && converts {
+		return record.NewReason(desk.ReasonMoved, i18n.T(
+			"desk.movedBeforeConversion",
+			"The ticket was moved to {{.site}} before this conversion was committed. Apply it on a device that syncs both sites. That also keeps what was written after the conversion.",
+			"site", reason.Args["site"],
+		), reason.Args), err
 	}
 	return reason, err
 }

@@ -16,33 +16,6 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// carryStatus gives a ticket whose parked conversion has just been applied the status that it had by then. That settles the edit which
-// carried over the status that the author saw, and its id is returned. It does nothing after any other edit.
-func (r retry) carryStatus(ctx context.Context, applied *record.Edit) (settled record.EditID, err error) {
-	id, converts := conversion.In(applied.Mutations)
-	if !converts || applied.Action == desk.ActionImport {
-		return settled, nil
-	}
-	records := r.Records()
-	former, converted := records.Get(id), records.Get(conversion.NextID(id))
-	if former == nil || converted == nil {
-		return settled, records.Err()
-	}
-	drafts := desk.ConvertedStatusDrafts(r.Desk, r.actor, former, converted)
-	if len(drafts) == 0 {
-		return settled, nil
-	}
-	statusSetBy := func(e *record.Edit) string {
-		return desk.ValuesSetBy(e.Mutations)[converted.ID][trait.FieldStatus].AsText()
-	}
-	at := slices.IndexFunc(r.parked, func(e *record.Edit) bool { return e.ID != applied.ID && statusSetBy(e) != "" })
-	if at >= 0 && statusSetBy(r.parked[at]) == desk.ConvertedStatus(r.Desk, former, converted, applied.Mutations[0].From) {
-		settled, drafts = r.parked[at].ID, desk.AsOneAction(append(drafts, settlingDraft(r.actor, r.parked[at])))
-	}
-	_, err = r.Store().Append(ctx, drafts...)
-	return settled, err
-}
-
 // Retry takes a parked business action again, based on the records as they are now, and marks it as settled. parked holds its first edit
 // and then those that wait with it, oldest first. corrections replace or add values of the first edit's record, whose id is returned. It
 // fails as RetryDrafts does. A later edit that is refused on its own stays parked.
@@ -153,16 +126,15 @@ func (r retry) actionDrafts(first *record.Edit, corrections []record.Pair) (draf
 	if document := documentOf(r.Desk, whole.Mutations); document != nil {
 		drafts, err = r.RulesOf(document.Kind).Repeat(r.Desk, r.actor, document.Record, withValues(whole.Mutations, corrections))
 	} else if _, converts := conversion.In(whole.Mutations); converts && state != nil && first.Action != desk.ActionImport {
-		kind, entered := desk.ConversionInput(state, whole.Mutations)
-		drafts = make([]record.Draft, 1)
-		drafts[0], err = desk.ConversionDraft(r.Desk, r.actor, state, kind, entered)
+		drafts, err = r.conversionDrafts(state, whole.Mutations)
 	} else {
+		r.addressCurrentRecord(whole.Mutations)
 		drafts, err = r.recordDrafts(whole, corrections)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if state != nil && sitemove.MovedTo(state) != "" && len(drafts) > 0 {
+	if len(drafts) > 0 && (drafts[0].Space.Site() != first.Space.Site() || state != nil && sitemove.MovedTo(state) != "") {
 		settling[0].Action = first.Action // it cannot join the retry at the new site, but is no dismissal
 	}
 	if state != nil && state.Space == first.Space {
@@ -241,7 +213,8 @@ func (r retry) updateDrafts(parked *record.Edit, corrections []record.Pair) ([]r
 		}
 		// Nobody has a conflict with themselves: whoever applies a colleague's value gives up their own.
 		givesUpOwn := m.Op == record.OpSet && parked.Author != r.actor.Person && state.Origin(m.Field).Author == r.actor.Person
-		replaces[m.Field] = replaces[m.Field] || givesUpOwn || r.buildsOnParked(&m) || isCorrected(m.Field)
+		replaces[m.Field] = replaces[m.Field] || givesUpOwn || isCorrected(m.Field) ||
+			r.buildsOnParked(&m) && (m.Op != record.OpText || m.Base.Equal(state.Shown(m.Field)))
 	}
 	retried, err := r.rebased(state, followed, replaces)
 	if err != nil {
@@ -281,6 +254,8 @@ func (r retry) rebased(state *record.State, parked *record.Edit, replaces map[st
 		}
 		if replaces[m.Field] {
 			replaceShown(r.Desk, state, &m)
+		} else if m.Op == record.OpText && r.buildsOnParked(&m) {
+			m.Seen = nil // it merges by its base with what others have added
 		}
 		if err := rebaseMutation(r.Desk, r.actor, parked, state, &m); err != nil {
 			return nil, err

@@ -2,11 +2,7 @@
 // The values are copied; messages, files, tasks and visits stay where they are, as after any merge.
 package conversion
 
-import (
-	"github.com/google/uuid"
-
-	"holdfast/backend/engine/record"
-)
+import "holdfast/backend/engine/record"
 
 const (
 	// FieldConverted marks a former record. The ticket continues in the one that it is merged into.
@@ -28,7 +24,7 @@ func Fields() []record.Definition {
 }
 
 // NextID returns the id of the record that converting one creates. Two people who convert a ticket offline thus work on the same record.
-func NextID(former record.ID) record.ID { return uuid.NewSHA1(former, []byte("converted")) }
+func NextID(former record.ID) record.ID { return record.ConvertedID(former) }
 
 // IsFormer reports whether a record was converted. state may be nil.
 func IsFormer(state *record.State) bool {

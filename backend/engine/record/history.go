@@ -147,7 +147,11 @@ const FieldOvertakenStatus = "overtaken_status"
 
 // markIfIneffective corrects the row of a committed transition or text that the outcome did not write. Such a text may be an erased one.
 func (h *historyBuilder) markIfIneffective(m *Mutation, c *Change) {
-	isText := m.Op == OpText || m.Op == OpSet && m.Base.AsText() != "" && h.writtenField(m.Record, FieldNotes) != nil
+	if h.outcome != nil && m.Op == OpAppend && h.repeatsErasedEntry(m) {
+		c.To, c.Result = erasedEntry(c.To), Merged
+	}
+	isText := m.Op == OpText ||
+		m.Op == OpSet && (c.From.IsErased() || m.Base.AsText() != "" && h.writtenField(m.Record, FieldNotes) != nil)
 	if h.outcome == nil || m.Op != OpTransition && !isText {
 		return
 	}
@@ -157,6 +161,13 @@ func (h *historyBuilder) markIfIneffective(m *Mutation, c *Change) {
 	case isText && f == nil && !c.From.Equal(c.To):
 		c.From, c.To, c.Result = Text(Removed), Text(Removed), Merged
 	}
+}
+
+// repeatsErasedEntry reports whether a mutation that the outcome did not write adds an entry that its list already has, and has erased.
+func (h *historyBuilder) repeatsErasedEntry(m *Mutation) bool {
+	s := h.before(m.Record)
+	return s != nil && h.writtenField(m.Record, m.Field) == nil &&
+		slices.ContainsFunc(s.Fields[m.Field].Items, func(item Item) bool { return item.ID == m.Item && item.Value.IsErased() })
 }
 
 // setFieldResult refines a row's result to Conflict or Merged for its own field. For a merged text it also sets To to the merged value.
@@ -219,8 +230,25 @@ func (h *historyBuilder) addConsequenceRows() {
 		if w.State == nil || internal[w.Record] {
 			continue
 		}
-		if !h.hasRowFor(w.Record, w.Field) || w.State.Rule == RuleList || h.isOverriddenByConsequence(w) {
+		if erasure := h.outcome.Redacts; erasure != nil && w.Record == erasure.Record &&
+			(w.Field == erasure.Field || len(w.State.Items) > 0) {
+			h.addRescuedRows(w)
+		} else if !h.hasRowFor(w.Record, w.Field) || w.State.Rule == RuleList || h.isOverriddenByConsequence(w) {
 			h.addRowsForWrite(w)
+		}
+	}
+}
+
+// addRescuedRows adds the rows of what an erasure has kept of other people's work. They are ordinary ones, so that it can be erased too.
+func (h *historyBuilder) addRescuedRows(w *Write) {
+	c := Change{Edit: h.edit.ID, At: h.effectiveTime(), Action: "edit", Field: w.Field, Result: Applied, Commit: h.outcome.Commit}
+	for _, item := range w.State.Items {
+		c.Author, c.To = item.Author, item.Value
+		h.add(w.Record, c)
+	}
+	for _, held := range w.State.Values {
+		if c.Author, c.From, c.To = held.Author, Text(Removed), held.Value; len(c.To) > 0 && !c.To.IsErased() {
+			h.add(w.Record, c)
 		}
 	}
 }
@@ -272,9 +300,6 @@ func (h *historyBuilder) addRowsForWrite(w *Write) {
 	switch w.State.Rule {
 	case RuleList:
 		for _, item := range w.State.Items {
-			if h.edit.Action == ActionRedact { // the entry keeps what somebody else had added, and is no erasure
-				c.Author, c.Action = item.Author, "edit"
-			}
 			if c.To = item.Value; !h.isAppendedByEdit(w.Record, item.ID) {
 				h.add(w.Record, c)
 			}

@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/google/uuid"
+
 	"holdfast/backend/core/i18n"
 )
 
@@ -186,9 +188,12 @@ func (r *Redaction) Affects(e *Edit) bool {
 	if r.Item != (ID{}) && e.ID == r.Edit {
 		return true
 	}
-	copied := CopyIn(e.Mutations, r.Record)
+	holders := Continuations(r.Record, e.Mutations)
+	if r.WholeRecord && !e.Creates(ConvertedID(r.Record)) { // each record's late edits leave a space with that record
+		holders = holders[:1]
+	}
 	return slices.ContainsFunc(e.Mutations, func(m Mutation) bool {
-		if m.Record != r.Record && m.Record != copied || m.Op.Redacts() {
+		if !slices.Contains(holders, m.Record) || m.Op.Redacts() {
 			return false
 		}
 		if m.Op == OpTransfer && r.isInCopy(&m) {
@@ -201,18 +206,19 @@ func (r *Redaction) Affects(e *Edit) bool {
 	})
 }
 
-// CopyIn returns the record that mutations create to continue an original, as a conversion does, or else the original. Each of the two
-// refers to the other.
-func CopyIn(mutations []Mutation, original ID) ID {
-	refers := func(from, to ID) bool {
-		return slices.ContainsFunc(mutations, func(m Mutation) bool { return m.Record == from && m.Op == OpSet && m.Value.AsRef() == to })
-	}
+// ConvertedID returns the id of the record that converting one creates.
+func ConvertedID(former ID) ID { return uuid.NewSHA1(former, []byte("converted")) }
+
+// Continuations returns a record and those to which mutations may copy its values: the one that it is converted into, and any that they
+// mark with its id, as a merge does.
+func Continuations(original ID, mutations []Mutation) []ID {
+	ids := []ID{original, ConvertedID(original)}
 	for i := range mutations {
-		if m := &mutations[i]; m.Op == OpCreate && refers(original, m.Record) && refers(m.Record, original) {
-			return m.Record
+		if m := &mutations[i]; m.Op == OpAdd && m.Value.AsText() == original.String() {
+			ids = append(ids, m.Record)
 		}
 	}
-	return original
+	return ids
 }
 
 // EraseFromHistory returns a copy of the record's history rows without the erased data, and reports whether any row held it. affected

@@ -10,10 +10,10 @@ func (r *Redaction) Remains(parked *Payload, entryText string) *Payload {
 	}
 	rest := &Payload{Mutations: slices.Clone(parked.Mutations), First: parked.First}
 	rest.Blobs = slices.DeleteFunc(slices.Clone(parked.Blobs), func(blob Hash) bool { return slices.Contains(r.Blobs, blob) })
-	copied := CopyIn(parked.Mutations, r.Record)
+	holders := Continuations(r.Record, parked.Mutations)
 	for i := range rest.Mutations {
 		m := &rest.Mutations[i]
-		if m.Record != r.Record && m.Record != copied || m.Op.Redacts() {
+		if !slices.Contains(holders, m.Record) || m.Op.Redacts() {
 			continue
 		}
 		if m.Op != OpTransition && isErased(m.Field, m.Value) || r.Item != (ID{}) && m.Item == r.Item {

@@ -56,6 +56,7 @@ func (x *trial) check(r *reader, after view) {
 	x.requestersStayApart(r, after)
 	x.ordersAndLoansStayApart(r)
 	x.parisKnowsOnlyItsOwn(r)
+	x.reportsCountEachOnce(r)
 }
 
 // givesWay reports whether a mark is a duplicate's value in a field that has room for only one.
@@ -67,6 +68,11 @@ func (x *trial) givesWay(r *reader, m *mark) bool {
 
 var judgedVerbs = []string{"edits", "retitles", "attaches", "changes-requester", "erases-text", "erases-entry"}
 
+// endsWithRecall reports whether a mark is the reason for a hold of an approved order that has gone back to its approvers.
+func (x *trial) endsWithRecall(m *mark) bool {
+	return m.label == "hold" && x.did("approves") && x.did("changes-requester")
+}
+
 // isMeantToGo lists what an operation or the work beside it is meant to change.
 func (x *trial) isMeantToGo(r *reader, f fact) bool {
 	switch {
@@ -76,7 +82,11 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 		return true
 	case x.givesWay(r, f.shows), x.givesWay(r, f.of): // the kept record's value counts, and the duplicate keeps its own
 		return true
+	case x.endsWithRecall(f.shows):
+		return true
 	case r.isInConflict(f.shows): // most places show only one side
+		return true
+	case f.place == history && f.of.on == nil && x.survivor(r, f.of) != f.of: // a duplicate keeps its history
 		return true
 	case f.shows.label == "title" && f.place != anyPage && f.place != portal: // other places only repeat it in references
 		return true
@@ -86,8 +96,6 @@ func (x *trial) isMeantToGo(r *reader, f fact) bool {
 		return true
 	case f.shows.label == "vote" && f.place != history: // an edit of what was approved needs a new approval
 		return slices.ContainsFunc(x.done, func(s step) bool { return s.round >= f.shows.round && slices.Contains(judgedVerbs, s.verb) })
-	case f.place == history && f.of.on == nil && x.survivor(r, f.of) != f.of: // a duplicate keeps its history
-		return true
 	case slices.Contains([]string{"/tickets/{id}/major", "/problems/{id}/workaround"}, f.place): // they show only incidents
 		return x.did("converts")
 	case f.place == "/records/{id}/uses" && (ticket.IsTicket(x.spec.kind) || f.shows.label == "receipt"):
@@ -143,7 +151,8 @@ func (x *trial) undoSeparates(r *reader, after view) {
 	for f := range after {
 		isOld := max(f.of.round, f.shows.round) < x.lastMerge.round
 		namesMerge := f.place == history || f.of.on == nil && (f.shows.on == nil || f.shows.label == "title")
-		if isOld && !namesMerge && !x.beforeMerge[f] && !r.isInConflict(f.shows) {
+		isOnReceipt := f.of.isReturned || f.shows.isReturned // which names the asset that was checked in
+		if isOld && !namesMerge && !isOnReceipt && !x.beforeMerge[f] && !r.isInConflict(f.shows) {
 			x.violate("left behind: "+f.topic(), "%v", f)
 		}
 	}
@@ -155,9 +164,11 @@ func (x *trial) workIsKept(r *reader, after view) {
 	since := x.round
 	if x.didInRound("unmerges") {
 		since = x.lastMerge.round
+	} else if x.didInRound("applies") {
+		since = 0
 	}
 	for _, m := range x.marks {
-		mayBeGone := m.on == nil || m.isReplaced || m.isErased || x.givesWay(r, m) || x.crossesErasure(m)
+		mayBeGone := m.on == nil || m.isReplaced || m.isErased || x.givesWay(r, m) || x.crossesErasure(m) || x.endsWithRecall(m)
 		if m.round < since || mayBeGone || x.isOnRecord(after, m) {
 			continue
 		}
@@ -170,12 +181,11 @@ func (x *trial) workIsKept(r *reader, after view) {
 	}
 }
 
-// crossesErasure reports whether a word may go with its field even without an operation. Only a paragraph that arrives after the erasure is
-// offered back.
+// crossesErasure reports whether a value has arrived after the erasure of its field, on a record without notes. A card asks for it again.
 func (x *trial) crossesErasure(m *mark) bool {
-	return slices.ContainsFunc(x.done, func(s step) bool {
-		erases := m.label == "value" && s.verb == "erases-value" || m.label == "paragraph" && s.verb == "erases-text" && s.by == "Ben"
-		return erases && s.round == m.round
+	kind, _ := registry.Kind(x.spec.kind)
+	return m.label == "value" && !has("notes")(kind) && slices.ContainsFunc(x.done, func(s step) bool {
+		return s.verb == "erases-value" && s.round == m.round && (s.by == "Ana" || m.by == "Ben")
 	})
 }
 
@@ -255,6 +265,12 @@ func (x *trial) ordersAndLoansStayApart(r *reader) {
 		x.violate("two orders are merged", "a and b")
 	}
 	for _, m := range x.marks {
+		if m.isReturned && r.current(m.on).text("user") == m.id && len(r.cards()) == 0 {
+			x.violate("a returned asset is out again", "%s", m.on.label)
+		}
+		if m.label == "task.task_for" && strings.Count(r.page("/records/{id}/tasks", r.current(m.on).ID), m.word) > 1 {
+			x.violate("a task is listed twice", "of %s", m.on.label)
+		}
 		if m.label != "borrower" || m.isReplaced || slices.ContainsFunc(r.cards(), func(c card) bool { return r.shows(c.page, m) }) {
 			continue
 		}
@@ -280,6 +296,9 @@ func (x *trial) parisKnowsOnlyItsOwn(r *reader) {
 			holder = m.on
 		}
 		chain := r.chain(holder.id)
+		if x.did("merges") && holder == x.subjects[x.lastMerge.on] { // its values went there, even if the merge waits on a card
+			chain = slices.Concat(chain, r.chain(x.subjects[nextSubject(x.lastMerge.on)].id))
+		}
 		m.wasInParis = m.wasInParis || slices.ContainsFunc(chain, func(i identity) bool { return i.Site != berlin })
 		for place, page := range pages {
 			if m.word != "" && !m.wasInParis && strings.Contains(page, m.word) {

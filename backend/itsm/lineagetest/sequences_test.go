@@ -94,7 +94,7 @@ func (s sequence) subjectNames() []string {
 func verbsFor(kindName string, areOperations bool) []string {
 	kind, _ := registry.Kind(specs[kindName].kind)
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(verbs)), func(name string) bool {
-		return verbs[name].isOperation != areOperations || !verbs[name].applies(kind) || name == "unmerges" ||
+		return verbs[name].isOperation != areOperations || !verbs[name].applies(kind) || name == "unmerges" || name == "applies" ||
 			name == "approves" && kindName != "order"
 	})
 }
@@ -157,6 +157,9 @@ func drawSequence(r *rapid.T) sequence {
 			own = slices.Insert(own, pick(r, 0, 0, len(own)), operation)
 		} else if slices.Contains(others, "hears") {
 			own = append(own, step{by: "Ana", verb: pick(r, "hears", "replies"), on: operation.on})
+		}
+		if len(operations) == 1 && pick(r, true, false) { // the colleague does one too
+			other = slices.Insert(other, 0, step{by: people[1], verb: pick(r, verbsFor(kind, true)...), on: "a"})
 		}
 		s.rounds = append(s.rounds, slices.Insert(other, pick(r, 0, len(other)), own...))
 	}
@@ -228,6 +231,31 @@ var fixedSequences = []string{
 	"incident: | Ana merges a | Ben merges b | Ana replies b | Ana unmerges b",
 	"incident: | Ben edits a | Ben edits a, Ana converts a, Ana edits a | Ana edits a",
 	"person: | Ben retitles b, Ben merges a, Ana retitles b, Ana retitles a | Ben unmerges a",
+	"incident: | Ana edits a, Ben erases-text a",
+	"incident: | Ben edits a, Ben erases-text a, Ana edits a",
+	"incident: | Ben edits a, Ben erases-text a, Ana converts a, Ana edits a",
+	"incident: | Ben erases-text a, Ana edits a, Ana moves a, Ana edits a",
+	"incident: | Ana sets a, Ben erases-value a",
+	"article: | Ana drafts a, Ben erases-text a",
+	"person: | Ana sets a, Ben erases-value a",
+	"location: | Ben merges a | Ben sets a, Ben erases-value a, Ana sets a",
+	"team: | Ana sets a, Ben erases-value a | Ana erases-value a",
+	"request: Ana adds-task a | Ana merges a, Ben moves a",
+	"request: | Ana moves a, Ana erases-text a, Ben converts a, Ben edits a",
+	"asset: | Ben merges a, Ana erases-value a, Ana moves a",
+	"asset: | Ben lends a, Ana lends b, Ana merges a | Ana applies a",
+	"incident: | Ben converts a, Ana converts a, Ana erases-value a",
+	"request: | Ben converts a, Ben links-child a, Ana merges a",
+	"incident: | Ben erases-text a, Ana moves a | Ben edits a, Ana edits a, Ana converts a",
+	"asset: | Ben sets a, Ana sets a, Ana merges a | Ana moves b, Ben erases-value b",
+	"person: | Ana merges a | Ben erases-value a, Ana merges b, Ana sets c | Ana unmerges b",
+	"asset: | Ana merges a, Ben checks-out a | Ana unmerges a, Ben checks-in a",
+	"asset: Ana adds-task a | Ana moves a | Ben merges a | Ben unmerges a",
+	"request: Ana notes a | Ana splits a, Ana erases-entry a, Ben splits a",
+	"asset: Ana lends a | Ana merges a | Ana checks-in a | Ana unmerges a",
+	"asset: | Ben lends a, Ana lends b, Ana merges a | Ana unmerges a | Ana applies a",
+	"incident: | Ben converts a, Ben notes a, Ben adds-task a, Ben edits a, Ben edits a, Ana edits a, Ana moves a | Ana applies a",
+	"incident: | Ben converts a, Ben edits a, Ben retitles a, Ana edits a, Ana holds a | Ana applies a",
 }
 
 func TestARecordStaysItselfInFixedSequences(t *testing.T) {
@@ -248,7 +276,7 @@ func TestARecordStaysItselfInFixedSequences(t *testing.T) {
 
 // plainSequences apply every operation online to a record of every kind, with all the content and dependants that it can have.
 func plainSequences() (texts []string) {
-	leftOut := []string{"approves", "changes-requester", "checks-out", "holds"} // they exclude other steps or checks
+	leftOut := []string{"approves", "changes-requester", "checks-in", "checks-out", "holds"} // they exclude other steps or checks
 	for _, kind := range slices.Sorted(maps.Keys(specs)) {
 		text := kind + ":"
 		for _, verb := range verbsFor(kind, false) {

@@ -23,6 +23,8 @@ type mark struct {
 	requester  *requester      // of a subject that is a ticket
 	isReplaced bool            // somebody overwrote it knowingly
 	places     map[string]bool // of a record, which have shown something
+	by         string          // who added it in a step
+	isReturned bool            // of a borrower
 	isErased   bool
 	wasInParis bool
 }
@@ -33,6 +35,7 @@ type trial struct {
 	sequence
 	spec
 	marks        []*mark
+	neighbours   []*mark          // also those whose step was refused after their creation
 	subjects     map[string]*mark // a, b and c
 	round, words int
 	done         []step // those that were not refused
@@ -43,6 +46,7 @@ type trial struct {
 	beforeMerge  view   // the latest merge
 	violations   []violation
 	lastResponse string
+	backlog      int // before the sequence
 }
 
 // run returns what the sequence violates. A violation counts only if it lasts for the given time, because search follows with a delay.
@@ -56,6 +60,7 @@ func (o *office) run(s sequence, patience time.Duration) *trial {
 		}
 	}()
 	o.ana.Clock.Advance(time.Minute) // for the portal's limit on messages
+	x.backlog = x.readOn(x.ana).backlog()
 	x.createSubjects()
 	x.ana.WaitCommitted(x.t)
 	for x.round = range s.rounds {
@@ -63,6 +68,8 @@ func (o *office) run(s sequence, patience time.Duration) *trial {
 		x.judge(patience)
 	}
 	x.scanLabels()
+	x.lookOnThePhone()
+	x.answerAnOldEmail()
 	x.dismissCards()
 	isFinished = true
 	return x
@@ -219,8 +226,8 @@ func (x *trial) scanLabels() {
 	}
 	r, stocktake := x.readOn(x.ana), x.ana.Create(x.t, "stocktake", object{"location": x.stem()})
 	for _, label := range r.chain(x.subjects["a"].id) {
-		x.send(x.ana, http.MethodPost, "/records/"+stocktake+"/scans", object{"code": label.text("number")})
-		if label.text("number") != "" && !strings.Contains(x.lastResponse, r.current(x.subjects["a"]).ID) {
+		x.send(x.ana, http.MethodPost, "/records/"+stocktake+"/scans", object{"code": x.ana.Record(x.t, label.ID).Text("number")})
+		if !strings.Contains(x.lastResponse, r.current(x.subjects["a"]).ID) {
 			x.violate("a label does not find its asset", "%s", x.lastResponse)
 		}
 	}

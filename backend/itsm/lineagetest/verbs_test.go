@@ -85,6 +85,9 @@ var verbs = map[string]verb{
 	"checks-out":        {applies: isAsset, do: func(a *action) bool { return a.checkOut("user", nil) }},
 	"lends":             {applies: isAsset, do: func(a *action) bool { return a.checkOut("borrower", a.ana.Clock.Day(30)) }},
 
+	"checks-in": {applies: isAsset, do: (*action).checkIn},
+	"applies":   {applies: anyKind, do: (*action).applyCards},
+
 	"erases-text":  {applies: hasText, do: func(a *action) bool { return a.erase(a.text) }},
 	"erases-value": {applies: anyKind, do: func(a *action) bool { return a.erase(a.value) }},
 	"erases-entry": {applies: has("attachments"), do: (*action).eraseEntry},
@@ -111,7 +114,7 @@ func (a *action) edit(change object) bool {
 // added keeps a mark if its step succeeded.
 func (a *action) added(m *mark, ok bool) bool {
 	if ok {
-		a.keep(a.subject, m)
+		a.keep(a.subject, m).by = a.step.by
 	}
 	return ok
 }
@@ -218,6 +221,7 @@ func (a *action) neighbour(label, kindName string, fields object) *mark {
 	kind, _ := registry.Kind(kindName)
 	fields[kind.Title] = m.word
 	m.id = a.create(a.r.device, kindName, fields)
+	a.neighbours = append(a.neighbours, m)
 	return m
 }
 
@@ -271,11 +275,11 @@ func (a *action) erase(field string) bool {
 	ok := a.post("/records/{id}/remove", object{"field": field, "why": "A password"})
 	if ok {
 		a.eachIn("draft_"+field, replaced)
+		a.eachIn(field, func(m *mark) { m.isErased = m.isErased || !m.isReplaced || m.on == a.subject }) // a conflict also shows its base
 		for _, m := range a.marks {
 			isDuplicates := m.label == "value" && m.field == field && m.round < a.round && a.survivor(a.r, m.on) == a.subject
 			m.isReplaced = m.isReplaced || isDuplicates
 		}
-		a.eachIn(field, func(m *mark) { m.isErased = true })
 	}
 	return ok
 }
@@ -351,4 +355,26 @@ func (a *action) split() bool {
 	request := object{"item": cmp.Or(e.Item, a.now.ID), "kind": "incident", "title": m.word}
 	m.id, ok = a.send(a.r.device, http.MethodPost, "/tickets/"+a.now.ID+"/split", request)
 	return a.added(m, ok)
+}
+
+func (a *action) checkIn() bool {
+	a.lastResponse = "nobody has the asset"
+	request := object{"direction": "back", "person": a.now.text("user"), "devices": []string{a.now.ID}}
+	if a.now.text("user") == "" || !a.post("/assets/hand-over", request) {
+		return false
+	}
+	a.eachIn("user", func(m *mark) { m.isReplaced, m.isReturned = true, true })
+	return true
+}
+
+// applyCards applies every action that waits.
+func (a *action) applyCards() (ok bool) {
+	a.lastResponse = "there is no card"
+	for _, c := range a.r.cards() {
+		if c.Field == "" {
+			a.eachIn("user", func(m *mark) { m.isReplaced = m.isReplaced || a.r.shows(c.page, &mark{word: m.word}) }) // if the card says so
+			ok = a.post("/conflicts/settle", object{"items": []object{{"choice": "apply", "edit": c.Edit, "record": c.Record.ID}}})
+		}
+	}
+	return ok
 }

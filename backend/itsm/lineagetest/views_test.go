@@ -53,9 +53,9 @@ func decode[T any](r *reader, route, id string) (value T) {
 
 // identity is one of the records that a thing has been.
 type identity struct {
-	ID, Kind, Site, Title string
-	Fields                []shownField
-	hasArrived            bool // by a move
+	ID, Kind, Site, Title, Number string
+	Fields                        []shownField
+	hasArrived                    bool // by a move
 }
 
 type shownField struct {
@@ -115,7 +115,7 @@ func (r *reader) shows(page string, m *mark) bool {
 
 // showsNumber reports whether a page has the number of a mark's record, by which a card names a link.
 func (r *reader) showsNumber(page string, m *mark) bool {
-	return m.id != "" && r.current(m).text("number") != "" && strings.Contains(page, r.current(m).text("number"))
+	return m.id != "" && r.current(m).Number != "" && strings.Contains(page, r.current(m).Number)
 }
 
 // fact says that a place, such as a route, shows a mark when it is opened for a record.

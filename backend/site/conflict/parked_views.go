@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/approvals"
 	"holdfast/backend/desk/erasure"
+	"holdfast/backend/desk/lineage"
 	"holdfast/backend/desk/offline"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -90,7 +91,17 @@ func previewWhereItApplies(v *Reviewer, action parked.Action, view *ParkedEdit) 
 		return err
 	}
 	state, whole, err := offline.FollowRecord(v.Desk, old, action.AsOneEdit())
-	lasting := offline.WithoutExpiredReasons(v.Desk, offline.WithoutDocuments(v.Desk, whole.Mutations))
+	lasting := offline.WithoutDocuments(v.Desk, whole.Mutations)
+	// A documented action, such as a check-out, is taken again on the record that a merge has kept.
+	if kept, _ := lineage.Kept(v.Desk.Views(), state); kept != nil && len(lasting) < len(whole.Mutations) {
+		for i := range lasting {
+			if lasting[i].Record == state.ID {
+				lasting[i].Record = kept.ID
+			}
+		}
+		state = kept
+	}
+	lasting = offline.WithoutExpiredReasons(v.Desk, lasting)
 	undone, cleared := offline.Reinstatement(v.Desk, state, whole), offline.ReasonsClearedBy(v.Desk, state, lasting)
 	if err == nil && (state != old || len(undone)+len(cleared) > 0) {
 		whole.Mutations = slices.Concat(undone, lasting, cleared)

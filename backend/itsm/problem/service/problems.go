@@ -32,7 +32,7 @@ type WorkaroundRecipients struct {
 
 // recipientsOfWorkaround splits the open and paused incidents of the problem with the given id into those that would receive a workaround
 // as a reply and those that already have the same text. An empty text means the problem's own workaround. person would send it; see
-// Restrictions.CascadeTargets for the incidents that restrictions rule out.
+// Desk.CascadeTargets for the incidents that restrictions rule out.
 func recipientsOfWorkaround(d *desk.Desk, person, id record.ID, text string) (*WorkaroundRecipients, error) {
 	const op = "desk.Sending"
 	state, err := d.Find(op, id)

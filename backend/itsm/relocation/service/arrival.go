@@ -212,7 +212,7 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 	if text != "" {
 		mutations = append(mutations, record.Mutation{
 			Op: record.OpAppend, Field: trait.FieldNotes, Item: uuid.NewSHA1(id, []byte("arrival")),
-			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+			Value: arrivalEntry(old, text),
 		})
 	}
 	mutations = append(mutations, missingEntries(old, nil, mutations)...)

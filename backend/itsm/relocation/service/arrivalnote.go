@@ -127,3 +127,14 @@ func formatValue(d *desk.Desk, old *record.State, definition record.Definition, 
 	}
 	return value.AsText()
 }
+
+// arrivalEntry returns the note with that text. It names the fields whose conflicting values it holds, so that it is erased with them.
+func arrivalEntry(old *record.State, text string) record.Value {
+	entry := map[string]record.Value{trait.ItemText: record.Text(text)}
+	for name, field := range old.Fields {
+		if len(field.Conflicts()) > 0 {
+			entry[record.KeptFieldPrefix+name] = record.Flag(true)
+		}
+	}
+	return record.Named(entry)
+}

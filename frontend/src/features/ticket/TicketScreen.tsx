@@ -72,7 +72,8 @@ import { SendAndSetStatus } from './SendAndSetStatus';
 import { TicketConversation } from './TicketConversation';
 import { showNewestMessage } from './showNewestMessage';
 import { Survey } from './Survey';
-import { useEarlierDrafts } from './useEarlierDrafts';
+import { useEarlierDrafts } from '@/records/conversation/useEarlierDrafts';
+import { get } from '@/bridge/http';
 import { connectionQueries } from '@/bridge/connections';
 import { afterPaint } from '@/lib/afterPaint';
 import { IconButton } from '@/ui/buttons';
@@ -127,7 +128,11 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const [kind, setKind] = useState(() => initialComposer(ticket.id));
   const [isChoosingKind, setChoosingKind] = useState(false);
   const [composerKey, setComposerKey] = useState(0);
-  useEarlierDrafts(ticket, () => {
+  const earlierIds = async (id: string) => {
+    const { convertedFrom, movedFrom } = id === ticket.id ? ticket : await get('/tickets/{id}', { path: { id } });
+    return [...(convertedFrom ?? []), movedFrom?.ticket].map((earlier) => earlier?.id);
+  };
+  useEarlierDrafts(ticket.id, earlierIds, () => {
     setKind(initialComposer(ticket.id));
     setComposerKey((n) => n + 1);
   });

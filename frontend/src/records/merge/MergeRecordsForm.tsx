@@ -5,7 +5,7 @@ import type { MergePreview } from '@/bridge/api.gen';
 import { get, post } from '@/bridge/http';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
-import { Form, useForm } from '@/ui/Form';
+import { Form, FormError, useForm } from '@/ui/Form';
 import { Loaded } from '@/ui/states';
 import { Table } from '@/ui/Table';
 import { RefInput } from '../fields/RefInput';
@@ -86,7 +86,11 @@ export function MergeRecordsForm({ kind, close, ...proposed }: MergeRecordsFormP
                   {t.recordMerge.swap}
                 </Button>
               </div>
-              {data.refusal === undefined ? <Effects preview={data} /> : <div role="alert">{data.refusal}</div>}
+              {data.refusal === undefined ? (
+                <Effects preview={data} />
+              ) : (
+                <FormError error={{ code: 'invalid', message: data.refusal }} />
+              )}
             </>
           )}
         </Loaded>
@@ -102,7 +106,7 @@ interface DifferencesProps {
   onTake: (fields: string[]) => void;
 }
 
-function Differences({ preview: { fields }, take, onTake }: DifferencesProps) {
+function Differences({ preview: { fields, refusal }, take, onTake }: DifferencesProps) {
   const t = useText();
   if (fields.length === 0) return null;
   const rows = fields.map(({ name, label, duplicate, kept, outcome }) => {
@@ -119,7 +123,7 @@ function Differences({ preview: { fields }, take, onTake }: DifferencesProps) {
     const values =
       outcome === 'choice'
         ? [option(duplicate, true), option(kept, false), '']
-        : [duplicate, kept, t.recordMerge.outcomes[outcome]];
+        : [duplicate, kept, refusal === undefined ? t.recordMerge.outcomes[outcome] : ''];
     return { key: name, cells: [t.term(label), ...values] };
   });
   return (

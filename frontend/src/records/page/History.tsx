@@ -53,6 +53,7 @@ const keepsValue = (row: HistoryEntry): boolean =>
   row.type !== 'entry' &&
   row.from !== null &&
   row.from !== undefined &&
+  !isErased(row.from) &&
   row.fromDisplay === row.toDisplay &&
   JSON.stringify(row.from) === JSON.stringify(row.to);
 

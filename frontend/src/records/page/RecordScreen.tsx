@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import type { MutationRequest, KindDetail, RecordDetail } from '@/bridge/api.gen';
+import { get } from '@/bridge/http';
 import { queries } from '@/bridge/queries';
 import { appendToDraft } from '@/records/conversation/composerDraft';
 import { useRecordEdits } from '@/state/edits';
@@ -17,6 +18,7 @@ import { Composer, type NewEntry } from '../conversation/Composer';
 import type { ComposerKind } from '../conversation/composerDraft';
 import { Conversation } from '../conversation/Conversation';
 import { useMarkMentionRead } from '../conversation/mentions';
+import { useEarlierDrafts } from '../conversation/useEarlierDrafts';
 import { ReadMarker } from '../unread/ReadMarker';
 import { ParkedCard } from '../fields/ParkedCard';
 import { History } from './History';
@@ -98,6 +100,13 @@ function LoadedRecordScreen({
     appendToDraft(record.id, 'note', text);
     setWriting((previous) => ({ kind: 'note', round: previous.round + 1, signal: previous.signal + 1 }));
   };
+  const earlierIds = async (id: string) => {
+    const hasArrived = record.fields.some(({ name, value }) => name === 'moved_from' && value !== null);
+    return hasArrived ? [(await get('/records/{id}/moves', { path: { id } })).movedFrom?.ticket?.id] : [];
+  };
+  useEarlierDrafts(record.id, earlierIds, () => {
+    setWriting((previous) => ({ ...previous, round: previous.round + 1 }));
+  });
   useMarkMentionRead(record);
   const saveEntry = (
     entryKind: ComposerKind,
