@@ -261,7 +261,8 @@ func (x *trial) requestersStayApart(r *reader, after view) {
 }
 
 func (x *trial) ordersAndLoansStayApart(r *reader) {
-	if a, b := x.subjects["a"], x.subjects["b"]; x.sequence.kind == "order" && b != nil && r.current(a).ID == r.current(b).ID {
+	if a, b := x.subjects["a"], x.subjects["b"]; x.sequence.kind == "order" && b != nil && r.current(a).ID == r.current(b).ID &&
+		!x.did("converts") { // an incident is no order
 		x.violate("two orders are merged", "a and b")
 	}
 	for _, m := range x.marks {

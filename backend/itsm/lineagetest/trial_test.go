@@ -1,6 +1,7 @@
 package lineagetest
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -98,13 +99,15 @@ func (x *trial) act(steps []step) {
 }
 
 func (x *trial) judge(patience time.Duration) {
-	earlier, began := x.violations, time.Now()
+	earlier := x.violations
 	var after view
+	var began time.Time
 	waittest.For(x.t, "the views to settle", func() (time.Duration, bool) {
 		x.sync()
 		r := x.readOn(x.ana)
 		after, x.violations = x.look(r), earlier
 		x.check(r, after)
+		began = cmp.Or(began, time.Now()) // after the first look, which alone can take long on a busy machine
 		return time.Since(began), len(x.violations) == len(earlier) || time.Since(began) >= patience
 	})
 	if x.didInRound("merges") {
