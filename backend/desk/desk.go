@@ -1,6 +1,6 @@
 // Package desk is the generic core of the service desk. On the author's device it validates what people want to do and saves it as
-// edits. On the Raft leader it decides those edits: it checks permissions and workflows, and derives their consequences. It imports no
-// ITSM area; each area adds its rules through a Module, and so do the packages below this one.
+// edits. Package leader decides those edits by the same permissions and workflows, and derives their consequences here. The desk imports
+// no ITSM area. Areas add their rules through a Module, and so do its own parts, such as approvals and erasure.
 package desk
 
 import (

@@ -21,7 +21,7 @@ const itemErasedField = "erased_field"
 
 // KeepErased prevents mutations from bringing back a text that was erased without their author's knowledge. It turns such a mutation into
 // a note with the lines that the author added, and omits one that only empties the text. Where those lines cannot be told from the rest,
-// it returns the reason to park the edit. It also adapts an erasure to what its field holds now. mutations may be changed in place.
+// it returns the reason to park the edit. The erasure of a set without members is changed, in place, into that of its past.
 func KeepErased(d *desk.Desk, state *record.State, e *record.Edit, mutations []record.Mutation) ([]record.Mutation, *record.Reason) {
 	if IsErasure(e) && mutations[0].Record == state.ID {
 		eraseHistoryOfEmptySet(state, &mutations[0])
