@@ -115,6 +115,8 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   judged_changed: 'again',
   approval_open: 'understood',
   restriction_lifted: 'understood',
+  restriction_changed: 'understood',
+  not_restricted: 'understood',
   team_reviews: 'understood',
   unseen_entries: 'understood',
   round_closed: 'understood',

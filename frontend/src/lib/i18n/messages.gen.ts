@@ -2214,6 +2214,8 @@ export interface Messages {
     approval_open: string;
     team_reviews: string;
     restriction_lifted: string;
+    restriction_changed: string;
+    not_restricted: string;
     unseen_entries: string;
     round_closed: string;
     on_hold: string;
