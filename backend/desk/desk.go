@@ -410,8 +410,12 @@ func (d *Desk) CreationDraft(actor Actor, c Creation) (record.Draft, record.ID, 
 		return record.Draft{}, record.ID{}, err
 	}
 	if c.Kind == task.Task && len(c.Fields[task.FieldFor]) > 0 {
+		parent := d.beforeTentativeConversions(c.Fields[task.FieldFor].AsRef())
 		c.Fields = maps.Clone(c.Fields)
-		c.Fields[task.FieldFor] = record.Ref(d.beforeTentativeConversions(c.Fields[task.FieldFor].AsRef()))
+		c.Fields[task.FieldFor] = record.Ref(parent)
+		if state := d.Records().Get(parent); state != nil {
+			c.Site = cmp.Or(c.Site, state.Space.Site()) // where its parent's team sees it, and whence it moves along
+		}
 	}
 	mutations, err := d.validator().creationMutations(kind, c)
 	if err != nil {

@@ -143,7 +143,8 @@ func ErasedFields(d *desk.Desk, state *record.State, m *record.Mutation) (fields
 		return []string{m.Field}
 	}
 	for field, draft := range d.RulesOf(state.Kind).Drafts { // a first draft starts from its field's text
-		if m.Field == draft && len(state.Shown(draft)) == 0 && len(m.Base) > 0 && !m.Base.IsErased() && state.Shown(field).IsErased() {
+		isFirst := m.Field == draft && (len(state.Shown(draft)) == 0 || len(m.Seen) == 0 && !m.Base.Equal(state.Shown(draft)))
+		if isFirst && len(m.Base) > 0 && !m.Base.IsErased() && state.Shown(field).IsErased() {
 			return []string{draft}
 		}
 	}

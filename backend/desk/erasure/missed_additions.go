@@ -52,9 +52,13 @@ func missedBy(d *desk.Desk, state *record.State, e *record.Edit, m *record.Mutat
 			texts[row.Field] = row.To.AsText()
 		case !hasReachedSeen, slices.Contains(m.Seen, row.Edit), row.Author == e.Author, row.Author == record.ID{}:
 			meant += "\n" + newLines(row.From.AsText(), row.To.AsText())
+		case row.Action == desk.ActionUndo, row.Action == desk.ActionUnmerge: // it only brings back a part of the erased past
 		case isSet:
 			missed = append(missed, row)
 		default:
+			if len(missed) == 0 { // a merged text has lines that the last row which was seen lacks
+				meant += "\n" + newLines(texts[row.Field], row.From.AsText())
+			}
 			missed = append(slices.DeleteFunc(missed, func(earlier record.Change) bool { return earlier.Author == row.Author }), row)
 		}
 	}

@@ -256,6 +256,12 @@ var fixedSequences = []string{
 	"asset: | Ben lends a, Ana lends b, Ana merges a | Ana unmerges a | Ana applies a",
 	"incident: | Ben converts a, Ben notes a, Ben adds-task a, Ben edits a, Ben edits a, Ana edits a, Ana moves a | Ana applies a",
 	"incident: | Ben converts a, Ben edits a, Ben retitles a, Ana edits a, Ana holds a | Ana applies a",
+	"team: Ana sets c | Ben sets b, Ana merges b | Ben erases-value c, Ana unmerges b",
+	"team: Ana sets b | Ben sets a, Ana merges a | Ben erases-value a, Ana unmerges a",
+	"asset: | Ana moves a, Ana adds-task a | Ana moves a",
+	"request: | Ben converts a, Ana edits a | Ana edits a, Ana splits a, Ben erases-text a",
+	"article: | Ana erases-text a, Ana edits a, Ben drafts a | Ana drafts a",
+	"asset: Ana sets c | Ana merges a | Ben merges b, Ana erases-value c | Ben unmerges b",
 }
 
 func TestARecordStaysItselfInFixedSequences(t *testing.T) {

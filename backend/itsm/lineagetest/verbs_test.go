@@ -189,7 +189,8 @@ func (a *action) hearFromRequester() bool {
 	for _, hold := range a.marks {
 		hold.isReplaced = hold.isReplaced || hold.field == "hold_reason"
 	}
-	return a.added(m, strings.Contains(a.lastResponse, m.word))
+	isRefused := strings.Contains(a.lastResponse, m.word+"</textarea>") // the form keeps the text
+	return a.added(m, strings.Contains(a.lastResponse, m.word) && !isRefused)
 }
 
 func (a *action) attach() bool {
