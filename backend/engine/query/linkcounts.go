@@ -49,6 +49,9 @@ func (t *Table) countLinking(linked []record.ID, key, kind string) int {
 	if i := t.facetIndex(record.FieldLinks); i >= 0 {
 		found.Or(t.facets[i].rowsWith(key))
 	}
+	if i := t.facetIndex(FacetPhase); i >= 0 {
+		found.AndNot(t.facets[i].rowsWith(PhaseMoved)) // its record at the new site has the link too
+	}
 	for _, id := range linked {
 		if at, listed := t.ids.find(id); listed {
 			found.Add(at)
