@@ -1,6 +1,7 @@
 package program
 
 import (
+	"context"
 	"net/http"
 	"slices"
 
@@ -58,7 +59,19 @@ func (s *activeSite) polledJobs() []scheduler.Job {
 		s.keyring.Jobs(poller), accessservice.Jobs(poller, s.services.CreationFromTemplate), peopleservice.OnCallJobs(poller),
 		governanceservice.PolledJobs(poller, s.services),
 		[]scheduler.Job{reportingservice.ScheduledReportsJob(poller, s.services), apiimport.Job(s.runner, s.services)},
+		[]scheduler.Job{poller.Task(
+			"final-results", i18n.T("jobs.finalResults", "Storing the results of finished records"),
+			scheduler.WhenChanged(s.storeMissingResults, s.services.KindsWithResults()...),
+		)},
 	)
+}
+
+func (s *activeSite) storeMissingResults(ctx context.Context, p *scheduler.Poller) error {
+	drafts, err := site.MissingResultDrafts(ctx, s.services)
+	if err != nil {
+		return err
+	}
+	return p.CommitInBatches(ctx, drafts)
 }
 
 // GatewayNode returns what a gateway needs of this node. It fails with fault.Unavailable on a desktop, or while no site is open.

@@ -446,6 +446,7 @@ func (s *activeSite) newServices() *site.Services {
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisionalNumber, Now: s.program.config.Wall,
 		Markdown: markdown.NewForRecords(), ComputerZone: s.program.ComputerZone(), Extensions: extensions(),
 		Refresh: &site.RefreshTimer{}, Caches: &sync.Map{}, WithCompleteIndex: s.feed.WithCompleteIndex, FileSearch: s.feed.Files(),
+		CatchUp:   func(ctx context.Context) { s.feed.CatchUp(ctx) },
 		IsOldCopy: s.program.folder.IsOldCopy(),
 	}
 }

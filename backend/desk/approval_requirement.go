@@ -41,7 +41,8 @@ func (d *Desk) IsApprovalRequired(machine *workflow.Machine, state *record.State
 	_, _, awaits := machine.Decision(state.Text(trait.FieldStatus))
 	byArea := d.RulesOf(state.Kind).Approval.IsRequired
 	return awaits || WasRejected(state) || IsFilled(state, trait.FieldForm) || len(state.Fields[trait.FieldApprovals].Items) > 0 ||
-		state.Text(trait.FieldStatus) == machine.Initial() && wasClosed(state) || len(d.ApproversOfService(state)) > 0 ||
+		state.Text(trait.FieldStatus) == machine.Initial() && wasClosed(state) && !d.finishable[state.Kind] ||
+		len(d.ApproversOfService(state)) > 0 ||
 		byArea != nil && byArea(d, state)
 }
 

@@ -67,7 +67,7 @@ func IsBookkeeping(e *record.Edit) bool {
 		return true
 	}
 	return KeepsMeaning(e.Author, e.Action) || len(e.Mutations) > 0 && !slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-		return m.Field != trait.FieldAlertLog && m.Field != trait.FieldIntendedWork
+		return m.Field != trait.FieldAlertLog && m.Field != trait.FieldIntendedWork && m.Field != trait.FieldFinalResults
 	})
 }
 
@@ -196,6 +196,9 @@ func (d *Desk) ruleDraft(r record.Reader, state *record.State, rule *automation.
 	mutations, err := d.ruleMutations(r, state, rule, run)
 	draft := SystemDraft(state.Space, ActionAutomate, mutations)
 	if err != nil || len(mutations) == 0 {
+		return draft, err
+	}
+	if err := d.checkRuleOnFinal(state, run, mutations); err != nil {
 		return draft, err
 	}
 	writer := d.ruleWriter(rule, state.RestrictedTo() != record.ID{})

@@ -89,7 +89,12 @@ func (d *Desk) computeDerived(kind string, input DerivationInput) map[string]rec
 		maps.Copy(values, rules.Derived(input.Value))
 	}
 	if rules := d.RulesOf(kind); rules.DerivedDates != nil {
-		maps.Copy(values, rules.DerivedDates(input.Value, d.ZoneOf(input.Space)))
+		maps.Copy(values, rules.DerivedDates(func(field string) record.Value {
+			if field == record.FieldCurrency { // It decides how amounts are rounded, and may be implied.
+				return record.Text(d.Rulebook().Currencies.Resolve(input.Value(field).AsText()))
+			}
+			return input.Value(field)
+		}, d.ZoneOf(input.Space)))
 	}
 	if derive := d.Rulebook().Derived[kind]; derive != nil {
 		maps.Copy(values, derive(input))

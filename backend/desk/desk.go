@@ -64,6 +64,8 @@ type Rulebook struct {
 	SLATargets func(kind, named, priority string) (targets *sla.TargetSet, policy string, onChange sla.ChangeRule)
 	// At returns the rulebook that was in force at an instant. If it is nil, this one always was.
 	At func(time.Time) *Rulebook
+	// Published yields the time of each publication, newest first, with a function that returns its rulebook or nil. It may be nil.
+	Published iter.Seq2[clock.Stamp, func() *Rulebook]
 	// Earlier yields the rulebooks that an offline device may still have, newest first. It may be nil.
 	Earlier iter.Seq[*Rulebook]
 	// Lineage knows the statuses, fields and choices that were removed. It may be nil.
@@ -144,6 +146,7 @@ type Desk struct {
 	rulebook         func() *Rulebook
 	newID            func() (uuid.UUID, error)
 	defaultWorkflows map[string]*workflow.Machine
+	finishable       map[string]bool // by kind
 	hooks            hooks
 	log              *slog.Logger
 	isSystemDevice   func(record.DeviceID) bool
@@ -201,7 +204,7 @@ func New(c Config) (*Desk, error) {
 	if c.Tables == nil {
 		c.Tables = func() *query.Tables { return nil }
 	}
-	modules := append([]Module{BuiltIn(), successionModule()}, c.Modules...)
+	modules := append([]Module{BuiltIn(), successionModule(), finishingModule()}, c.Modules...)
 	machines, err := machinesOf(modules)
 	if err != nil {
 		return nil, err
@@ -212,7 +215,10 @@ func New(c Config) (*Desk, error) {
 		isSystemDevice: c.IsSystemDevice, backlinks: c.Backlinks, having: c.Having, names: c.Names, tentative: c.Tentative,
 		history: c.History, tables: c.Tables, now: c.Now, isLeaderless: c.IsLeaderless, features: c.Features,
 		spaces: c.Spaces, mayHold: c.MayHold, envelopes: c.Envelopes, raftGeneration: c.Generation, numberGaps: c.NumberGaps,
-		sites: c.Sites, retiredNames: &sync.Map{},
+		sites: c.Sites, retiredNames: &sync.Map{}, finishable: map[string]bool{},
+	}
+	for _, kind := range c.Kinds.Having(trait.Finishable) {
+		d.finishable[kind] = true
 	}
 	if d.names == nil {
 		d.names = currentNames{d}
@@ -350,6 +356,8 @@ type Intent struct {
 	StartsWork bool
 	// AssignsOnStart also assigns an unassigned ticket to the actor if the edit starts work on it or resolves it.
 	AssignsOnStart bool
+	// Includes, unless it is nil, chooses the records that a change of status takes along, such as the incidents of a problem.
+	Includes []record.ID
 }
 
 // Create validates and saves a creation together with its planned tasks, and returns the new record. If the id already exists, it returns
@@ -464,7 +472,10 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 	if err := d.CheckLocally(op, draft); err != nil {
 		return nil, err
 	}
-	drafts, err := withCascade(d, actor, state, draft)
+	drafts, err := withCascade(d, actor, state, draft, &intent)
+	if err == nil {
+		drafts = append(drafts, d.followerDrafts(state, draft)...)
+	}
 	if err == nil && intent.AssignsOnStart {
 		drafts = d.WithClaimOnStart(state, drafts, actor.Person)
 	}
@@ -479,14 +490,14 @@ func (d *Desk) EditDrafts(actor Actor, intent Intent) ([]record.Draft, error) {
 }
 
 // withCascade returns the draft of an edit, followed by the drafts that cascade to other records.
-func withCascade(d *Desk, actor Actor, state *record.State, draft record.Draft) ([]record.Draft, error) {
+func withCascade(d *Desk, actor Actor, state *record.State, draft record.Draft, intent *Intent) ([]record.Draft, error) {
 	cascade := d.RulesOf(state.Kind).Cascade
 	if cascade == nil {
 		return withTeamMirror(d, state, draft)
 	}
 	following, isUndone, err := d.undoCascade(actor, state, draft)
 	if err == nil && !isUndone {
-		following, err = cascade(d, actor, state, draft.Mutations)
+		following, err = cascade(d, actor, state, intent)
 	}
 	if err != nil {
 		return nil, err
@@ -522,6 +533,7 @@ func (d *Desk) PrepareMutations(
 	for i := range mutations {
 		mutations[i].Record = state.ID
 	}
+	mutations = d.withSourcedValues(state, d.withMovedEnds(state, mutations))
 	if complete := d.RulesOf(state.Kind).Complete; complete != nil {
 		var err error
 		if mutations, err = complete(d, state, action, mutations); err != nil {

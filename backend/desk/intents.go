@@ -18,8 +18,7 @@ import (
 var EndsBeforeItBegins = i18n.T("desk.endBeforeStart", "The end is before the start. Correct one of the two.")
 
 // completeCreation fills in what a creation leaves open: the id, defaults, priority, derived fields and initial state. It refuses a
-// person's creation that lacks required fields or, unless it is an import, ends before it starts. A system creation other than an import
-// loses its assignee if that person is inactive.
+// person's creation that lacks required fields. A system creation other than an import loses its assignee if that person is inactive.
 func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation) error {
 	if c.ID == (record.ID{}) {
 		id, err := d.NewID()
@@ -52,9 +51,7 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 		prepare(d.Desk, c)
 	}
 	if c.Action != ActionImport && actor.Person != (record.ID{}) {
-		if end := fields[trait.FieldEnd]; len(end) > 0 && end.AsInstant() < fields[trait.FieldStart].AsInstant() {
-			return fault.New(fault.Invalid, "desk.Create", EndsBeforeItBegins)
-		}
+		d.fillFromSources(kind, fields)
 		if d.RulesOf(kind.Name).Approval.OwnerRequests && len(fields[trait.FieldOwner]) == 0 {
 			fields[trait.FieldOwner] = record.Ref(actor.Person)
 		}

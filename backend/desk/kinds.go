@@ -22,7 +22,7 @@ func BuiltIn() Module {
 		Rules: map[string]KindRules{
 			task.Task: {Cascade: openSuccessors, Together: []string{trait.FieldAssignee, trait.FieldStart, trait.FieldEnd}},
 		},
-		Effects: []Effect{{Stage: AfterEdit, Derive: mirrorTeams}},
+		Effects: []Effect{{Stage: AfterEdit, Derive: mirrorTeams}, {Stage: AfterEdit, Derive: updateFollowers}},
 		Guards:  protectedFactGuards(),
 
 		AutomatedWriters: configuredWriters,

@@ -98,6 +98,10 @@ type KindRules struct {
 	Required func(to string, value FieldValues) []string
 	// StaysIncompleteIn names the closed statuses in which a record still asks for the custom fields that were required when it got there.
 	StaysIncompleteIn []string
+	// NotFinalIn names the closed statuses in which a record of a finishable kind is no evidence, because nothing came of it.
+	NotFinalIn []string
+	// OpenWhenFinal names the fields of a finishable kind that record what happens afterwards.
+	OpenWhenFinal []string
 	// Cleared returns the fields that a transition empties.
 	Cleared func(from, to string) []string
 	// Defaults returns the values with which the form of a transition is prefilled.
@@ -111,7 +115,7 @@ type KindRules struct {
 	PreviewTransition func(d *Desk, state *record.State, step *OfferedTransition, person record.ID) error
 	// Cascade returns the author's edits of other records that follow from an edit. They wait with it if it is parked, and are
 	// undone with its change of status.
-	Cascade func(d *Desk, actor Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error)
+	Cascade func(d *Desk, actor Actor, state *record.State, edit *Intent) ([]record.Draft, error)
 	// Starts maps statuses to the one in which work on the record begins. Like the start of work on a ticket, such a transition gives way
 	// to a concurrent decision.
 	Starts map[string]string

@@ -81,6 +81,9 @@ func (d *Desk) OfferedTransitions(state *record.State, field string, person reco
 		} else if err := machine.CheckRoles(last.From, last.To, roles, d.Rulebook().Policy.RoleLabel); err != nil {
 			step.Allowed, step.Why = false, fault.MessageOf(err)
 		}
+		if d.IsFinal(state) {
+			d.offerReopening(kind, roles, &step)
+		}
 		d.addObjections(state, &step)
 		d.addCustomFields(state, &step)
 		steps = append(steps, step)
@@ -88,8 +91,9 @@ func (d *Desk) OfferedTransitions(state *record.State, field string, person reco
 	return steps, nil
 }
 
-// IncidentOutcomes says what happens to the open incidents of a problem once it is fixed.
+// IncidentOutcomes says what can happen to the open incidents of a problem once it is fixed.
 type IncidentOutcomes struct {
-	Resolved []*record.State // on hold for the fix; they are resolved, and their requesters receive the resolution
-	Open     []*record.State // stay as they are
+	Resolved []*record.State // on hold for the fix; unless the person says otherwise, they are resolved and their requesters informed
+	Optional []*record.State // resolved only if the person chooses them
+	Open     []*record.State // cannot be resolved with the problem
 }

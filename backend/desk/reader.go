@@ -16,6 +16,8 @@ type Reader struct {
 	Tables *query.Tables
 	// CheckDrafts, if not nil, may refuse drafts before they are saved.
 	CheckDrafts func(context.Context, []record.Draft) error
+	// FurtherDrafts, if not nil, returns drafts that are saved together with the given ones. The caller does not get their ids.
+	FurtherDrafts func(context.Context, []record.Draft) ([]record.Draft, error)
 	// AfterSave, if not nil, is called with the saved drafts and the ids of their edits.
 	AfterSave func(context.Context, []record.Draft, []record.EditID)
 }
@@ -75,7 +77,18 @@ func (s readersStore) Append(ctx context.Context, drafts ...record.Draft) ([]rec
 			return nil, err
 		}
 	}
-	ids, err := s.Store.Append(ctx, drafts...)
+	all := drafts
+	if s.FurtherDrafts != nil {
+		further, err := s.FurtherDrafts(ctx, drafts)
+		if err != nil {
+			return nil, err
+		}
+		all = append(slices.Clip(drafts), further...)
+	}
+	ids, err := s.Store.Append(ctx, all...)
+	if len(all) > len(drafts) && err == nil {
+		ids = ids[:len(ids)-(len(all)-len(drafts))]
+	}
 	if err == nil && s.AfterSave != nil {
 		s.AfterSave(ctx, drafts, ids)
 	}

@@ -76,7 +76,7 @@ func (s StatusCondition) dueStatus(records *RecordCache, state *record.State) (t
 	isWithdrawn := state.Origin(trait.FieldWithdrawnStatus).Edit == state.Origin(trait.FieldStatus).Edit
 	switch by := state.Origin(trait.FieldStatus); {
 	case state.Archived:
-	case slices.Contains(s.Statuses, state.Text(trait.FieldStatus)) && !s.Holds(records, state):
+	case slices.Contains(s.Statuses, state.Text(trait.FieldStatus)) && !s.Holds(records.WhenFinished(state), state):
 		to = s.Fallback
 	case isWithdrawn && by.Author == record.ID{} && s.Holds(records, state):
 		to = state.Text(trait.FieldWithdrawnStatus)

@@ -182,8 +182,8 @@ func (d *Desk) IsTaskReady(state *record.State, all []*record.State) bool {
 
 // openSuccessors returns the edits that open the tasks which waited only for one that its author now closes, so that work also
 // continues offline. It skips tasks that the author may not edit.
-func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []record.Mutation) ([]record.Draft, error) {
-	to := ValuesSetBy(mutations)[ended.ID][trait.FieldStatus].AsText()
+func openSuccessors(d *Desk, actor Actor, ended *record.State, edit *Intent) ([]record.Draft, error) {
+	to := ValuesSetBy(edit.Mutations)[ended.ID][trait.FieldStatus].AsText()
 	if to == "" || d.Phase(task.Task, to) != string(workflow.Closed) || len(ended.Shown(task.FieldFor)) == 0 {
 		return nil, nil
 	}

@@ -64,6 +64,11 @@ func (d *Desk) Transition(r record.Reader, s *record.State, e *record.Edit, m *r
 	if reason := d.CheckTransitionRoles(r, machine, e, current, to); reason != nil {
 		return reason
 	}
+	if e.Author != (record.ID{}) && d.IsFinal(s) {
+		if reason := d.refuseReopening(r, s, e.Author, e.Action, e.Mutations, e.Time); reason != nil {
+			return reason
+		}
+	}
 	return d.checkSubjectUnchanged(machine, s, e.ID, m)
 }
 

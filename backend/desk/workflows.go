@@ -5,12 +5,16 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Workflow returns the workflow of a kind: the configured one, or else its module's default.
+// Workflow returns the workflow of a kind: the configured one, or else its module's default. That of a finishable kind can always be
+// reopened.
 func (d *Desk) Workflow(kind string) (*workflow.Machine, bool) {
-	if machine, ok := d.Rulebook().Workflows[kind]; ok {
-		return machine, true
+	machine, ok := d.Rulebook().Workflows[kind]
+	if !ok {
+		machine, ok = d.defaultWorkflows[kind]
 	}
-	machine, ok := d.defaultWorkflows[kind]
+	if ok && d.finishable[kind] {
+		machine = machine.Reopenable(d.RulesOf(kind).NotFinalIn)
+	}
 	return machine, ok
 }
 

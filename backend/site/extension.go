@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/doublework"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/finishing"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/format/pdf"
 )
@@ -111,6 +112,9 @@ type Presenter struct {
 	// device on which a person saves them or imports them from a table, and never on the leader.
 	Validate func(ctx context.Context, r *ReadContext, edit EnteredValues) error
 
+	// Result lists the records that a record of a finishable kind shows now, if they are not simply its references. They are stored when
+	// it is finished; see ReadContext.FinalResult.
+	Result func(ctx context.Context, r *ReadContext, state *record.State) ([]finishing.Line, error)
 	// DescribeTransition adds the consequences of a workflow transition to its view.
 	DescribeTransition func(v *Services, step *desk.OfferedTransition, view *Transition)
 

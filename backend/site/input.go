@@ -127,3 +127,12 @@ func ParseEditIDs(texts []string) ([]record.EditID, error) {
 	}
 	return ids, nil
 }
+
+// parseIDs parses record ids. The result is never nil.
+func parseIDs(texts []string) (ids []record.ID, err error) {
+	ids = make([]record.ID, len(texts))
+	for i := 0; i < len(texts) && err == nil; i++ {
+		ids[i], err = ParseID(texts[i])
+	}
+	return ids, err
+}

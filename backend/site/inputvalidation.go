@@ -18,8 +18,8 @@ type EnteredValues struct {
 	Result *record.State
 }
 
-// ValidateInput checks Presenter.Needs and Validate for each record that the drafts create or edit, and returns the first error. An undo is
-// exempt, because it restores what the record held, and so is an erasure, which enters nothing.
+// ValidateInput checks the fields' bounds, and Presenter.Needs and Validate, for each record that the drafts create or edit, and returns
+// the first error. An undo is exempt, because it restores what the record held, and so is an erasure, which enters nothing.
 func ValidateInput(ctx context.Context, v *Services, drafts ...record.Draft) error {
 	for i := range drafts {
 		if drafts[i].Action == desk.ActionUndo || drafts[i].Action == record.ActionRedact {
@@ -54,6 +54,9 @@ func validateRecordInput(ctx context.Context, v *Services, first *record.Mutatio
 		if err := v.Desk.Features().Require("api.validateInput", presenter.Needs); err != nil {
 			return err
 		}
+	}
+	if err := checkBounds(v, before, draft); err != nil {
+		return err
 	}
 	if validate := presenter.Validate; validate != nil {
 		if v.unfiltered == nil { // a message lists valid values, which must not come from records that the author may not read

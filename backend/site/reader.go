@@ -97,6 +97,9 @@ func (se *Services) filtered(person record.ID, filter *visibility.Filter, scope 
 		}
 		return ValidateInput(ctx, &own, drafts...)
 	}
+	reader.FurtherDrafts = func(ctx context.Context, drafts []record.Draft) ([]record.Draft, error) {
+		return finalResultDrafts(ctx, &own, drafts)
+	}
 	reader.AfterSave = func(ctx context.Context, saved []record.Draft, ids []record.EditID) {
 		acceptVisibleWork(ctx, &own, saved, ids)
 		noteIssuedCredentials(ctx, all.Desk, saved, ids)

@@ -34,6 +34,8 @@ type MutationRequest struct {
 	Expected *string        `json:"expected,omitempty" nullable:"true" doc:"claim: the value that the author saw"`
 	Edit     string         `json:"edit,omitempty" doc:"settle: the parked edit"`
 
+	Includes *[]string `json:"includes,omitempty" doc:"when a problem is resolved: the incidents to resolve with it; by default, those on hold"`
+
 	Successors map[string]string `json:"successors,omitempty" doc:"if this retires records: the id of each one's successor, by its own id"`
 }
 
@@ -135,6 +137,11 @@ func EditWith(
 			mutation.Seen = state.SeenIn(mutation.Field)
 		}
 		intent.Mutations = append(intent.Mutations, mutation)
+		if requests[i].Includes != nil {
+			if intent.Includes, err = parseIDs(*requests[i].Includes); err != nil {
+				return nil, err
+			}
+		}
 	}
 	if intent.Mutations, err = withSuccessor(v, state, complete(intent.Mutations), requests, nil); err != nil {
 		return nil, err

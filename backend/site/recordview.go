@@ -94,7 +94,10 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		Fields:    make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || se.needsNewerVersion(kind, state),
 		Sight:        base64.RawURLEncoding.EncodeToString(approvals.SubjectVersion(se.Desk, state)),
 		RestrictedTo: se.Ref(state.RestrictedTo()), Incomplete: se.Desk.IncompleteFields(state),
-		OpenQuestions: se.Desk.OpenQuestions(state), RemovedFields: removedFieldViews(se, kind, state),
+		OpenQuestions: se.Desk.OpenQuestions(state), RemovedFields: removedFieldViews(se, kind, state), Finished: se.FinishedView(state),
+	}
+	for _, violation := range violationsOf(se, kind, state) {
+		view.Impossible = append(view.Impossible, violation.Message)
 	}
 	if number := state.Shown("number").AsText(); number != "" {
 		view.Number = &number
@@ -106,6 +109,9 @@ func (se *Services) RecordView(state *record.State) RecordView {
 		}
 		field := se.shownField(state, definition.Name)
 		shown := se.fieldView(state.Kind, definition, &field)
+		if view.Finished != nil && definition.Rule != record.RuleState && !se.Desk.IsOpenWhenFinal(state, definition.Name) {
+			shown.ReadOnly = true
+		}
 		showCurrency(se, kind, state, &definition, &shown)
 		view.Fields = append(view.Fields, shown)
 		for _, written := range field.Values {
@@ -280,7 +286,8 @@ func (se *Services) IsReadOnly(kind string, definition record.Definition) bool {
 		return true
 	}
 	switch definition.Name {
-	case record.FieldFormerNumbers, trait.FieldMentioned, sitemove.FieldMovedTo, sitemove.FieldMovedAs, sitemove.FieldMovedFrom:
+	case record.FieldFormerNumbers, trait.FieldMentioned, trait.FieldReopenReason, sitemove.FieldMovedTo, sitemove.FieldMovedAs,
+		sitemove.FieldMovedFrom:
 		return true
 	case trait.FieldPriority:
 		return se.Kinds.Has(kind, trait.Prioritised)

@@ -54,6 +54,8 @@ type Services struct {
 	Files   Files
 	// FileSearch finds words inside attachments. It is not filtered for the reader; searchFiles does that.
 	FileSearch *filesearch.Index
+	// CatchUp waits until the lists show what has been saved.
+	CatchUp func(context.Context)
 	// WithCompleteIndex calls read, possibly more than once, when Search has every record. That takes a while after an erasure or a crash.
 	WithCompleteIndex func(ctx context.Context, read func() error) error
 	// Unseal decrypts a connection's committed secret. It fails on a device for which it was not encrypted.

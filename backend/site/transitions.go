@@ -44,7 +44,9 @@ type Transition struct {
 type ProblemFixEffect struct {
 	When   []ShownWhen        `json:"when" doc:"applies only if the transition's values meet one of these conditions"`
 	Solved []AffectedIncident `json:"solved" doc:"incidents on hold for the problem; they are resolved, and their requesters see the resolution"`
-	Open   []RecordSummary    `json:"open" doc:"incidents in progress; they stay unchanged"`
+	Open   []RecordSummary    `json:"open" doc:"the other incidents; their assignees are told"`
+
+	Optional []AffectedIncident `json:"optional" doc:"those among the open ones that the transition's includes can name"`
 }
 
 // StatusView is a workflow state with its label and phase.

@@ -74,6 +74,10 @@ type RecordView struct {
 
 	Incomplete []string `json:"incomplete,omitempty" doc:"the required fields that are empty, and the fields whose choice no longer exists"`
 
+	Finished *FinishedView `json:"finished,omitempty" doc:"present while it is read-only because it is finished"`
+
+	Impossible []i18n.Text `json:"impossible,omitempty" doc:"why stored values cannot be true"`
+
 	OpenQuestions []string `json:"openQuestions,omitempty" doc:"the questions that lack a valid answer since the form changed"`
 
 	RemovedFields []FieldView `json:"removedFields,omitempty" doc:"the values of custom fields that the configuration no longer has"`

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"holdfast/app/device/prefs"
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -190,7 +191,11 @@ func (s *Service) Status() site.SyncStatus {
 			),
 		}
 	}
-	view.Notices = slices.Concat(s.notices(&status), s.olderNodeChecks(status.Peers), s.outdatedNodeNotices(status.Peers))
+	refusals := refusalNotices(&status)
+	if len(refusals) > 0 && !view.LeftBehind && !view.Revoked && status.State != syncer.Paused {
+		view.Sentence = refusals[0].Sentence
+	}
+	view.Notices = slices.Concat(s.notices(&status), refusals, s.olderNodeChecks(status.Peers), s.outdatedNodeNotices(status.Peers))
 	// These warnings take precedence over what the sessions report.
 	if warnings := slices.Concat(s.haltChecks(), s.historyChecks(&status)); len(warnings) > 0 {
 		view.Sentence = warnings[0].Sentence
@@ -274,6 +279,25 @@ func (s *Service) revokedMessage() i18n.Text {
 		"cluster.revoked",
 		"An administrator revoked this device, so it no longer syncs. Its data is still saved on it. Contact an administrator.",
 	)
+}
+
+// lastingRefusals are the refusals that last until somebody acts, and have no message of their own in the status.
+var lastingRefusals = []fault.Code{
+	fault.ClockSkewed, enrol.CertificateExpired, enrol.NotEnrolled, enrol.OtherCluster, session.CodeProtocol, session.CodeSameDevice,
+}
+
+// refusalNotices returns why the nodes that answer refuse this device, such as for its clock, unless one of them is connected.
+func refusalNotices(status *syncer.Status) (notices []site.Check) {
+	for _, peer := range status.Peers {
+		switch {
+		case peer.Role != enrol.Node:
+		case peer.Connected:
+			return nil
+		case peer.LastError != nil && len(notices) == 0 && slices.Contains(lastingRefusals, peer.LastError.Code):
+			notices = append(notices, site.Check{Name: string(peer.LastError.Code), Sentence: peer.LastError.Sentence})
+		}
+	}
+	return notices
 }
 
 // isRefusedAsRevoked reports whether this device is offline because it was revoked, which it learns from a peer that refuses it.

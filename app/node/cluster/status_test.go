@@ -26,3 +26,19 @@ func TestADeviceReportsThatItWasRevoked(t *testing.T) {
 		}
 	}
 }
+
+func TestALastingRefusalIsShownWithItsCause(t *testing.T) {
+	node := func(code fault.Code) syncer.PeerStatus {
+		return syncer.PeerStatus{Role: enrol.Node, LastError: &syncer.PeerError{Code: code}}
+	}
+	away, skewed := node(fault.Unavailable), node(fault.ClockSkewed)
+	if got := refusalNotices(&syncer.Status{Peers: []syncer.PeerStatus{away, skewed, skewed}}); len(got) != 1 ||
+		got[0].Name != "clock_skewed" {
+		t.Errorf("the notices are %+v", got)
+	}
+	for _, peers := range [][]syncer.PeerStatus{{away}, {skewed, {Role: enrol.Node, Connected: true}}} {
+		if got := refusalNotices(&syncer.Status{Peers: peers}); len(got) > 0 {
+			t.Errorf("the notices are %+v", got)
+		}
+	}
+}

@@ -3,6 +3,7 @@
 package money
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -38,4 +39,18 @@ func Plain(hundredths int64) string {
 		return fmt.Sprintf("-%d.%02d", -(hundredths / Scale), -(hundredths % Scale))
 	}
 	return fmt.Sprintf("%d.%02d", hundredths/Scale, hundredths%Scale)
+}
+
+// Unit returns the smallest amount of a currency that can be stored, in hundredths: 1, or Scale for a currency without decimals.
+func Unit(currency string) int64 {
+	if Decimals(currency) == 0 {
+		return Scale
+	}
+	return 1
+}
+
+// Round rounds hundredths to a multiple of a Unit, halves away from zero. A unit of zero counts as 1.
+func Round(hundredths, unit int64) int64 {
+	unit = max(unit, 1)
+	return (hundredths + unit/2*int64(cmp.Compare(hundredths, 0))) / unit * unit
 }

@@ -77,8 +77,9 @@ func unfilledGroup(d *desk.Desk, state *record.State, round *approval.Round) *ap
 	return nil
 }
 
-// reroute returns the mutation that amends a record's pending approval round by replacing inactive approvers, or by filling a round
-// that has none. It reports false if no round is pending or the approvers stay the same; the mutation is then not to be used.
+// reroute returns the mutation that amends a record's pending approval round by replacing inactive approvers and former managers or owners,
+// or by filling a round that has none. It reports false if no round is pending or the approvers stay the same; the mutation is then not to
+// be used.
 func reroute(d *desk.Desk, r record.Reader, state *record.State) (record.Mutation, bool) {
 	round := PendingRound(d, r, state)
 	if round == nil {
@@ -86,7 +87,7 @@ func reroute(d *desk.Desk, r record.Reader, state *record.State) (record.Mutatio
 	}
 	machine, _ := d.WorkflowOf(state)
 	approve, _, _ := machine.Decision(state.Text(trait.FieldStatus))
-	hasReturned := reseatReactivated(d, r, state, round)
+	hasReturned := reseatReactivated(d, r, state, round) || reseatCorrected(d, r, state, round)
 	result := approval.Tally(round, approval.VotesOn(state))
 	substitutes := substitutes(d, r, state, round, approve)
 	groups, changed := approval.Reroute(round, &result, substitutes)

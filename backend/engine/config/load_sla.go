@@ -145,6 +145,8 @@ type slaFile struct {
 	Calendar string        `yaml:"calendar"`
 	OnChange string        `yaml:"on_change"`
 	Promises []targetsFile `yaml:"promises"`
+
+	NewTicketsOnly bool `yaml:"new_tickets_only"`
 }
 
 type targetsFile struct {
@@ -192,7 +194,7 @@ func (l *Loader) loadSLA(file string) {
 			calendar = l.ResolveCalendar(d, path+".calendar", targets.Calendar)
 		}
 		p.TargetSets = append(p.TargetSets, sla.TargetSet{
-			Priority: targets.Priority, Calendar: calendar,
+			Priority: targets.Priority, Calendar: calendar, IsForNewTickets: content.NewTicketsOnly,
 			FirstResponse: d.parseTarget(path+".first_response", targets.FirstResponse),
 			NextUpdate:    d.parseTarget(path+".next_update", targets.NextUpdate),
 			Resolution:    d.parseTarget(path+".resolution", targets.Resolution),

@@ -340,6 +340,7 @@ func (s *Schema) slaShape() Shape {
 		Optional(
 			"on_change", OneOf("what a change of priority or service does to a running clock; default: retroactive", sla.ChangeRules()...),
 		),
+		Optional("new_tickets_only", Flag("whether open tickets keep their targets when this policy or its calendars change")),
 		Required("promises", List("the SLA targets, one entry for each priority", Object("",
 			Required("priority", Text("a priority's key")),
 			Optional("calendar", Text("another calendar's key for this priority; \"none\" for 24/7")),

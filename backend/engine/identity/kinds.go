@@ -200,7 +200,7 @@ func Kinds() []record.Kind {
 			{Name: FieldWipe, Label: "Wipe requested", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldCopied, Label: "Copy detected", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldVersion, Label: "Holdfast version", Rule: record.RuleRegister, Type: record.TypeText},
-			{Name: FieldClockSkew, Label: "Clock offset (seconds)", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldClockSkew, Label: "Clock offset (seconds)", Rule: record.RuleRegister, Type: record.TypeInteger, Signed: true},
 			{Name: FieldMayAdmit, Label: "May admit spare laptops", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldAdmissionGrant, Label: "Admission grant", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldAdmittedBy, Label: "Admitted by", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},

@@ -46,8 +46,19 @@ type Definition struct {
 	Day bool
 	// OnByDefault marks a flag that lists and reports count as yes while it has no value.
 	OnByDefault bool
-	// Start names the field that begins the period which this one ends. Merging two edits never puts the end before that start.
+	// Start names the field that begins the period which this one ends. Neither an entry nor a merge puts the end before that start.
 	Start string
+	// IsPlanned marks an end that moves along when its Start is moved past it.
+	IsPlanned bool
+	// Min and Max bound a number or an amount, and a Max of zero is no bound. So only a Signed or custom one can be negative.
+	Min, Max int64
+	Signed   bool
+	// IsReturnDate marks a date that cannot lie long before the record was given to its user.
+	IsReturnDate bool
+	// RequiredWhen, if not nil, says when the field needs a value.
+	RequiredWhen *Condition
+	// Source names the reference to the record of the same kind whose value this field follows, unless it has been given another one.
+	Source string
 	// Judged marks a field that is subject to approval: a decision applies only to the value that the approver saw.
 	Judged bool
 	// Denominates marks the field that holds the currency of the record's amounts.

@@ -33,6 +33,8 @@ const (
 	// may be restricted to a team as a whole, because nothing that outsiders do depends on its records
 	Confidential record.Trait = "confidential"
 	HasApprovals record.Trait = "approved" // is approved by the votes of several people, if its configuration asks for that
+	// is evidence once it is closed: it stays as it is until somebody reopens it, with a permission and a reason
+	Finishable record.Trait = "finishable"
 )
 
 // Names of the fields that traits add.
@@ -72,6 +74,8 @@ const (
 	FieldApprovals      = "approvals"     // the approval rounds; only the leader writes them
 	FieldVotes          = "votes"
 	FieldDeciders       = "deciders" // the approvers who have not voted yet, and their deputies
+	FieldReopenReason   = "reopen_reason"
+	FieldFinalResults   = "final_results" // see package finishing
 )
 
 // Keys in the value of a list entry.
@@ -146,7 +150,7 @@ func fieldsOf(trait record.Trait) []record.Definition {
 	case Dated:
 		return []record.Definition{
 			{Name: FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
-			{Name: FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Start: FieldStart},
+			{Name: FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Start: FieldStart, IsPlanned: true},
 			{Name: FieldDueOn, Label: "Due date", Rule: register, Type: record.TypeInstant},
 		}
 	case Tagged:
@@ -165,6 +169,11 @@ func fieldsOf(trait record.Trait) []record.Definition {
 			{Name: FieldApprovals, Label: "Approval rounds", Rule: list, Type: record.TypeEntry},
 			{Name: FieldVotes, Label: "Votes", Rule: list, Type: record.TypeEntry},
 			{Name: FieldDeciders, Label: "Pending approvers", Rule: set, Type: record.TypeRef, Target: "person", Filter: true},
+		}
+	case Finishable:
+		return []record.Definition{
+			{Name: FieldReopenReason, Label: "Reason for reopening", Rule: register, Type: record.TypeText, Appended: true},
+			{Name: FieldFinalResults, Label: "Final results", Rule: list, Type: record.TypeEntry, Hidden: true},
 		}
 	default:
 		return nil // the area that defines the trait adds its fields

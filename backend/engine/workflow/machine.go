@@ -29,6 +29,9 @@ type Machine struct {
 
 	former func(key string) *Machine // see WithFormer; may be nil
 
+	reopenableOnce sync.Once
+	reopenable     *Machine
+
 	approvalOnce sync.Once
 	approval     approvalPath
 }

@@ -188,6 +188,9 @@ func (a *attribution) readFields(lines []textLine, at int, separated bool) bool 
 	if fields < 2 || fields < 3 && !separated || from.Email == "" && (sender == "" || !hasSubject) {
 		return false
 	}
+	if from.Email == "" { // Outlook leaves out the address of a colleague.
+		from.Name = singleLine(strings.Trim(sender, ` "'*`))
+	}
 	a.end, a.from, a.subject = end, from, singleLine(subject)
 	return true
 }

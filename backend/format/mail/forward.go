@@ -19,7 +19,7 @@ var (
 
 // Forward is a forwarded mail, split from the text of whoever forwarded it. All texts are Markdown.
 type Forward struct {
-	From     Address // zero if the client wrote no address
+	From     Address // has only a name, or nothing, if the client wrote no address
 	Subject  string
 	Remark   string // what the forwarder wrote above the original, and below it if the original is quoted
 	Header   string // the lines that introduce the original

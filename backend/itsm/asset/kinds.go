@@ -76,7 +76,7 @@ func Kinds() []record.Kind {
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
 			{
 				Name: FieldLocation, Label: "Location", Rule: register, Type: record.TypeText, Target: "location",
-				Facet: true, Searchable: true,
+				Facet: true, Searchable: true, Source: FieldParent,
 			},
 			{Name: FieldTag, Label: "Asset tag", Rule: record.RuleUnique, Type: record.TypeText, Filter: true, Searchable: true},
 			{Name: FieldSerial, Label: "Serial number", Rule: record.RuleUnique, Type: record.TypeText, Filter: true, Searchable: true},
@@ -96,12 +96,12 @@ func Kinds() []record.Kind {
 				Name: FieldWarrantyUntil, Label: "Warranty until", Rule: register, Type: record.TypeInstant, Day: true,
 				Start: FieldPurchasedAt,
 			},
-			{Name: FieldUsefulLifeMonths, Label: "Useful life (months)", Rule: register, Type: record.TypeInteger},
+			{Name: FieldUsefulLifeMonths, Label: "Useful life (months)", Rule: register, Type: record.TypeInteger, Max: 1200},
 			{Name: FieldResidualValue, Label: "Residual value", Rule: register, Type: record.TypeMoney},
 			{Name: FieldDisposedOn, Label: "Disposal date", Rule: register, Type: record.TypeInstant, Day: true, Start: FieldPurchasedAt},
 			{Name: FieldSoldFor, Label: "Sale price", Rule: register, Type: record.TypeMoney},
 			{Name: FieldSoftware, Label: "Installed software", Rule: record.RuleSet, Type: record.TypeText, Filter: true, Searchable: true},
-			{Name: FieldLentUntil, Label: "Return date", Rule: register, Type: record.TypeInstant, Day: true},
+			{Name: FieldLentUntil, Label: "Return date", Rule: register, Type: record.TypeInstant, Day: true, IsReturnDate: true},
 			{Name: FieldLentBy, Label: "Lent by", Rule: register, Type: record.TypeRef, Target: "person", Filter: true},
 			{
 				Name: FieldSeenIn, Label: "Seen in stocktakes", Rule: record.RuleSet, Type: record.TypeRef, Target: "stocktake",

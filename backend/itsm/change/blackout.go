@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// ScheduleOf returns the times, implementer, assets and emergency flag of a change, for conflict detection. The assets come from the saved
-// state; the rest comes from value, which may return unsaved field values.
+// ScheduleOf returns the times, implementer, assets and emergency flag of a change, for conflict detection. The assets and services come
+// from the saved state; the rest comes from value, which may return unsaved field values.
 func ScheduleOf(state *record.State, value func(field string) record.Value) *Planned {
 	instant := func(field string) time.Time {
 		if at := value(field).AsInstant(); at != 0 {
@@ -19,7 +19,7 @@ func ScheduleOf(state *record.State, value func(field string) record.Value) *Pla
 	}
 	return &Planned{
 		ID: state.ID, Start: instant(trait.FieldStart), End: instant(trait.FieldEnd), Implementer: value(FieldImplementer).AsRef(),
-		Emergency: IsEmergency(value), Assets: state.Refs(FieldAssets),
+		Emergency: IsEmergency(value), Assets: state.Refs(FieldAssets), Services: state.Refs(FieldServices),
 	}
 }
 

@@ -16,6 +16,7 @@ type Planned struct {
 	ID          record.ID
 	Start, End  time.Time // [Start, End)
 	Assets      []record.ID
+	Services    []record.ID
 	Implementer record.ID
 	Emergency   bool
 }
@@ -54,7 +55,7 @@ type Window struct {
 	Label       string
 	Blackout    bool
 	Times       Times
-	AssetFilter func(record.ID) bool // selects the assets that the window applies to; nil means all
+	AssetFilter func(record.ID) bool // selects the assets and services that the window applies to; nil means all
 }
 
 // appliesTo reports whether the maintenance window or blackout covers an asset. One without a filter covers all assets.
@@ -165,7 +166,7 @@ func (w *Window) blackoutConflicts(planned *Planned) []Conflict {
 	asset := record.ID{}
 	if at := slices.IndexFunc(planned.Assets, w.appliesTo); at >= 0 {
 		asset = planned.Assets[at]
-	} else if w.AssetFilter != nil {
+	} else if w.AssetFilter != nil && !slices.ContainsFunc(planned.Services, w.AssetFilter) {
 		return nil
 	}
 	within := Spans(w.Times.SpansBetween(planned.Start, planned.End)).Length()

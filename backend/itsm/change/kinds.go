@@ -104,7 +104,10 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldAssets, Label: "Affected assets", Rule: set, Type: record.TypeRef, Target: "asset", Filter: true, Judged: true},
 			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Judged: true},
-			{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Judged: true, Start: trait.FieldStart},
+			{
+				Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Judged: true, Start: trait.FieldStart,
+				IsPlanned: true,
+			},
 			{Name: FieldOutage, Label: "Causes an outage", Rule: register, Type: record.TypeFlag, Facet: true, Judged: true},
 			{Name: FieldImplementer, Label: "Implementer", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
@@ -120,7 +123,7 @@ func Kinds() []record.Kind {
 			{Name: FieldOnHold, Label: "On hold", Rule: register, Type: record.TypeFlag, Facet: true},
 		},
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked,
-		trait.HasApprovals),
+		trait.HasApprovals, trait.Finishable),
 		trait.FieldTitle, trait.FieldDescription, FieldReason, FieldRisk, FieldPlan, FieldTestPlan, FieldBackoutPlan)}
 }
 

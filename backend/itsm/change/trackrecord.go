@@ -42,3 +42,20 @@ func (t TrackRecord) SuggestedAnswer() (int, bool) {
 
 // IncidentAttributionWindow is how long after a change ends an incident on what it affected is suggested as caused by it.
 const IncidentAttributionWindow = 3 * 24 * time.Hour
+
+// IsDelivered reports whether a change with a status and closure code has been, or may still be, carried out.
+func IsDelivered(status, closureCode string) bool {
+	return status != Cancelled && closureCode != Unsuccessful && closureCode != BackedOut
+}
+
+// CodeAfterCancellation returns the closure code of a change that is cancelled in a status. An attempt counts as a failure, and a change
+// that never began has no outcome.
+func CodeAfterCancellation(from, closureCode string) string {
+	switch {
+	case from != Implement && from != Review:
+		return ""
+	case closureCode == BackedOut:
+		return BackedOut
+	}
+	return Unsuccessful
+}

@@ -17,6 +17,7 @@ kind: incident | request
 default: true | false (optional)
 calendar: … (optional)
 on_change: retroactive | retroactive, ignoring pauses | restart (optional)
+new_tickets_only: true | false (optional)
 promises:
   - priority: …
     calendar: … (optional)

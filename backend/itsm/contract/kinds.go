@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/money"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -61,7 +62,7 @@ func Kinds() []record.Kind {
 			{Name: FieldReference, Label: "Supplier reference", Rule: register, Type: record.TypeText, Searchable: true},
 			{Name: FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Day: true, Judged: true},
 			{Name: FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Day: true, Judged: true, Start: FieldStart},
-			{Name: FieldNotice, Label: "Notice period", Rule: register, Type: record.TypeInteger, Judged: true},
+			{Name: FieldNotice, Label: "Notice period", Rule: register, Type: record.TypeInteger, Judged: true, Max: maxPeriod},
 			{
 				Name: FieldNoticeUnit, Label: "Notice period unit", Rule: register, Type: record.TypeChoice, Judged: true,
 				Choices: []record.Choice{
@@ -81,7 +82,7 @@ func Kinds() []record.Kind {
 			},
 			{
 				Name: FieldRenewalMonths, Label: "Renewal term (months)", Rule: register, Type: record.TypeInteger, Judged: true,
-				ShownWhen: []record.Condition{{Field: FieldRenewal, Values: []string{string(ByMonths)}}},
+				Min: 1, Max: maxPeriod, RequiredWhen: &record.Condition{Field: FieldRenewal, Values: []string{string(ByMonths)}},
 			},
 			{Name: FieldNoticeDeadline, Label: "Notice deadline", Rule: register, Type: record.TypeInstant, Day: true},
 			{Name: FieldNoticeGiven, Label: "Notice given on", Rule: register, Type: record.TypeInstant, Day: true},
@@ -175,7 +176,7 @@ func DerivedFields(value func(field string) record.Value, zone *time.Location) m
 	derived[FieldAnnualCost] = nil
 	if price := value(FieldPrice); len(price) > 0 {
 		if yearly := AnnualCost(price.AsInteger(), Period(value(FieldPeriod).AsText()), start, terms.End); yearly != 0 {
-			derived[FieldAnnualCost] = record.Integer(yearly)
+			derived[FieldAnnualCost] = record.Integer(money.Round(yearly, money.Unit(value(FieldCurrency).AsText())))
 		}
 	}
 	return derived

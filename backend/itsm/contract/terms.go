@@ -78,9 +78,13 @@ func (t Terms) renewalMonths() int {
 	return 0
 }
 
-// Renewed returns the terms after one renewal.
+// Renewed returns the terms after one renewal. A rolling contract runs to the end of a calendar period, whenever its first term ends.
 func (t Terms) Renewed() Terms {
-	t.End = t.End.Add(1).AddMonths(t.renewalMonths()).Add(-1)
+	if end := FirstTermEnd(t.End.Add(1), t.Renewal); !end.IsZero() {
+		t.End = end
+	} else {
+		t.End = t.End.Add(1).AddMonths(t.renewalMonths()).Add(-1)
+	}
 	return t
 }
 

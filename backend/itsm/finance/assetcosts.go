@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"holdfast/backend/core/money"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset/depreciation"
 )
@@ -37,6 +38,7 @@ func (s Stay) clip(first, last Month) (start, end Month) {
 
 // Add adds an asset whose depreciation the services share equally.
 func (s *AssetCosts) Add(id record.ID, book Book, plan depreciation.Plan, currency string, services []record.ID, stay Stay) {
+	plan.Unit = money.Unit(currency)
 	a := depreciable{id: id, book: book, plan: plan, currency: currency, stay: stay}
 	a.shares = a.sharesOf(services)
 	s.assets = append(s.assets, a)
@@ -103,7 +105,7 @@ func (s *AssetCosts) Costs(month Month, booked []Entry) (entries []Entry) {
 		for k := range shares {
 			entries = append(entries, Entry{
 				Item: &shares[k], Month: month, Day: 1, PaidDay: uint8(a.plan.Bought.Day),
-				Cost: nextShare(earlier, cost, len(shares), k), Paid: evenShare(paid, len(shares), k),
+				Cost: unit(a.plan.Unit).nextShare(earlier, cost, len(shares), k), Paid: unit(a.plan.Unit).evenShare(paid, len(shares), k),
 			})
 		}
 	}

@@ -2,7 +2,6 @@ package finance
 
 import (
 	"cmp"
-	"iter"
 	"math/big"
 	"time"
 
@@ -61,11 +60,12 @@ type Spending struct {
 // SpendingOn returns the budget's prorated amount and its service's actual, paid and forecast cost as of the end of day. The forecast
 // extrapolates work and parts from the months begun, and takes other costs from entries, which are those of the budget's period. An
 // adjustment counts in the month in which it is booked, and is not extrapolated if it corrects a month before the budget.
-func (b Budget) SpendingOn(day sla.Date, entries iter.Seq[Entry]) Spending {
+func (b Budget) SpendingOn(day sla.Date, currency string, entries []Entry) Spending {
+	u := unitOf(currency)
 	begun, elapsed := int64(min(MonthsBetween(b.From, day), b.Months)), Period{b.From, day.Add(1)}
-	s := Spending{Amount: b.Cents, Due: MultiplyCents(b.Cents, big.NewRat(begun, int64(b.Months)))}
+	s := Spending{Amount: b.Cents, Due: u.multiply(b.Cents, big.NewRat(begun, int64(b.Months)))}
 	var variableCost int64
-	for e := range entries {
+	for _, e := range entries {
 		if e.Service != b.Service {
 			continue
 		}
@@ -83,6 +83,6 @@ func (b Budget) SpendingOn(day sla.Date, entries iter.Seq[Entry]) Spending {
 			variableCost += e.Cost
 		}
 	}
-	s.Forecast += MultiplyCents(variableCost, big.NewRat(int64(b.Months)-begun, max(begun, 1)))
+	s.Forecast += u.multiply(variableCost, big.NewRat(int64(b.Months)-begun, max(begun, 1)))
 	return s
 }

@@ -34,13 +34,13 @@ type Share struct {
 }
 
 // divide returns each customer's part of an amount. If nobody has any weight, it all goes to the zero id.
-func (s Split) divide(cents int64) map[record.ID]int64 {
+func (s Split) divide(u unit, cents int64) map[record.ID]int64 {
 	weights := make([]int64, len(s.Shares))
 	for i, share := range s.Shares {
 		weights[i] = share.Weight
 	}
 	parts := map[record.ID]int64{}
-	for i, part := range Allocate(cents, weights) {
+	for i, part := range u.allocate(cents, weights) {
 		parts[s.Shares[i].Customer] = part
 	}
 	if len(parts) == 0 {
@@ -78,13 +78,14 @@ type Charge struct {
 type Chargeback struct {
 	ledger    *Ledger
 	allocator Allocator
+	unit      unit
 	splits    map[Month]map[Bill]Split
 	bills     map[Period]map[Bill]Entry
 }
 
 // NewChargeback returns the chargeback of a ledger.
 func NewChargeback(ledger *Ledger, allocator Allocator) *Chargeback {
-	return &Chargeback{ledger, allocator, map[Month]map[Bill]Split{}, map[Period]map[Bill]Entry{}}
+	return &Chargeback{ledger, allocator, unitOf(ledger.Currency), map[Month]map[Bill]Split{}, map[Period]map[Bill]Entry{}}
 }
 
 // Charges returns the charges of a period. In each month they add up to the cost of each service.
@@ -113,7 +114,7 @@ func (c *Chargeback) chargeCosts(month Month, days Period) (charges []Charge) {
 		sum, split := bills[bill], c.splitAsOf(bill, max(bill.Month, month-1))
 		earlier := c.totalAsOf(bill, month-1)
 		like := Charge{Service: bill.Service, Record: cmp.Or(bill.Service, sum.Record), Day: sum.Date(), Corrects: sum.Corrects}
-		charges = append(charges, chargeDifference(like, split.divide(earlier), split.divide(earlier+sum.Cost))...)
+		charges = append(charges, chargeDifference(like, split.divide(c.unit, earlier), split.divide(c.unit, earlier+sum.Cost))...)
 	}
 	return charges
 }
@@ -127,7 +128,9 @@ func (c *Chargeback) reallocate(month Month) (charges []Charge) {
 		if split.Month != month {
 			total := c.totalAsOf(split.Bill, month)
 			like := Charge{Service: split.Service, Day: month.First(), Corrects: split.Month, IsReallocation: true}
-			charges = append(charges, chargeDifference(like, c.splitAsOf(split.Bill, month-1).divide(total), split.divide(total))...)
+			charges = append(
+				charges, chargeDifference(like, c.splitAsOf(split.Bill, month-1).divide(c.unit, total), split.divide(c.unit, total))...,
+			)
 		}
 	}
 	return charges

@@ -35,7 +35,7 @@ func Instalments(whole Payment, period contract.Period, replaced bool, until sla
 		p := whole
 		p.On, p.Months, p.Instalment = whole.On.AddMonths(passed), min(each, months-passed), passed/each
 		if p.Months < each {
-			p.Cents = MultiplyCents(p.Cents, big.NewRat(int64(p.Months), int64(each)))
+			p.Cents = unit(1).multiply(p.Cents, big.NewRat(int64(p.Months), int64(each)))
 		}
 		payments = append(payments, p)
 	}

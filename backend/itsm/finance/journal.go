@@ -29,7 +29,7 @@ type Event struct {
 	Currency string `cbor:"-"`
 }
 
-// itemData is the key of the encoded content in the values of FieldEvent and FieldContent.
+// itemData is the key of the encoded content in the value of FieldEvent.
 const itemData = "data"
 
 // EventID returns the id of the record that holds the event with a sequence number.

@@ -31,7 +31,7 @@ const (
 	FieldPaidOn       = "paid_on"
 	FieldRate         = "unit_worth"
 	FieldEvent        = "close_event"
-	FieldReason       = "reopen_reason"
+	FieldReason       = trait.FieldReopenReason
 	FieldClose        = "statement_of"
 	FieldContent      = "statement_part"
 )
@@ -61,7 +61,7 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
 			{Name: FieldFrom, Label: "Valid from", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
-			{Name: FieldMonths, Label: "Period (months)", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldMonths, Label: "Period (months)", Rule: record.RuleRegister, Type: record.TypeInteger, Max: MaxMonths},
 			{Name: FieldHourlyRate, Label: "Hourly rate", Rule: record.RuleRegister, Type: record.TypeMoney},
 			record.CurrencyDefinition().AsAppended(),
 			{
@@ -78,10 +78,13 @@ func Kinds() []record.Kind {
 				Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service,
 				Facet: true,
 			},
-			{Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true},
+			{
+				Name: FieldAmount, Label: "Amount", Rule: record.RuleRegister, Type: record.TypeMoney, Required: true,
+				Signed: true, // a credit note
+			},
 			record.CurrencyDefinition(),
 			{Name: FieldPaidOn, Label: "Paid on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
-			{Name: FieldMonths, Label: "Period (months)", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldMonths, Label: "Period (months)", Rule: record.RuleRegister, Type: record.TypeInteger, Max: MaxMonths},
 		}),
 		{
 			Name: KindRate, Label: "Exchange rate", Shared: true, Title: FieldCurrency, Like: catalog.Service, Curated: true,

@@ -44,8 +44,9 @@ func NewSubledger(source Source, categories []string, closed *ClosedMonths, isHi
 }
 
 // sourceOf returns the source in a month's currency, so that a new base currency makes no difference to a closed month.
-func (s *Subledger) sourceOf(month Month) Source {
-	currency := s.closed.CurrencyOf(month)
+func (s *Subledger) sourceOf(month Month) Source { return s.sourceIn(s.closed.CurrencyOf(month)) }
+
+func (s *Subledger) sourceIn(currency string) Source {
 	if s.sources[currency] == nil {
 		s.sources[currency] = s.source.In(currency, s.closed.Rates)
 	}
@@ -95,6 +96,17 @@ func (s *Subledger) costs(month Month) []Entry {
 		s.months[month] = s.sourceOf(month).Costs(month, nil)
 	}
 	return s.months[month]
+}
+
+// costsIn computes the entries of a month in any currency, whatever was booked, and what they leave out.
+func (s *Subledger) costsIn(currency string, month Month) ([]Entry, []Gap) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var booked []Entry
+	if s.closed.IsBooked(record.ID{}, month) {
+		booked = s.months[month] // for their services
+	}
+	return slices.Clone(s.sourceIn(currency).Costs(month, booked)), s.sourceIn(currency).Gaps(month.Period())
 }
 
 // gaps returns what the source leaves out in a period.

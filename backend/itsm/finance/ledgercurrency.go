@@ -3,6 +3,7 @@ package finance
 import (
 	"cmp"
 	"math/big"
+	"slices"
 )
 
 // CurrencyOf returns the currency of the costs that arose in a month, and of their adjustments: that of its close, or else the base.
@@ -55,6 +56,7 @@ func (l *Ledger) converter() func(Entry) (Entry, bool) {
 	var months [2]Month // entries come in runs of the same months
 	var isForeign bool
 	var worth *big.Rat
+	u := unitOf(l.Currency)
 	return func(e Entry) (Entry, bool) {
 		if own := [2]Month{e.Month, e.Corrects}; own != months {
 			from := l.Closed.CurrencyOf(e.Incurred())
@@ -63,7 +65,7 @@ func (l *Ledger) converter() func(Entry) (Entry, bool) {
 			}
 		}
 		if isForeign && worth != nil {
-			e.Cost, e.Paid = MultiplyCents(e.Cost, worth), MultiplyCents(e.Paid, worth)
+			e.Cost, e.Paid = u.multiply(e.Cost, worth), u.multiply(e.Paid, worth)
 		}
 		return e, !isForeign || worth != nil
 	}
@@ -87,4 +89,30 @@ func (l *Ledger) Unconverted(period Period) (gaps []Gap) {
 		}
 	}
 	return gaps
+}
+
+// EntriesAsPaid is like Entries, but computes the months of another currency anew in the ledger's own, so that each cost is converted once,
+// at the rate of its payment. A budget thus keeps its figures when the base currency changes. It also returns what lacks a rate.
+func (l *Ledger) EntriesAsPaid(period Period) (entries []Entry, gaps []Gap) {
+	first, last := period.Months()
+	isAnew := func(month Month) bool { return first <= month && l.Closed.CurrencyOf(month) != l.Currency }
+	convert := l.converter()
+	for booked := range l.bookedEntries(period) {
+		if isAnew(booked.Incurred()) {
+			continue
+		}
+		if e, converted := convert(booked); converted {
+			entries = append(entries, e)
+		} else {
+			gaps = append(gaps, Gap{Reason: NoExchangeRate, Book: e.Book, Record: e.Record, Day: e.Month.First()})
+		}
+	}
+	for month := first; month <= last; month++ {
+		for i := 0; i < len(l.Subledgers) && isAnew(month); i++ {
+			costs, missing := l.Subledgers[i].costsIn(l.Currency, month)
+			entries = append(entries, slices.DeleteFunc(costs, func(e Entry) bool { return !l.covers(e.Site) })...)
+			gaps = append(gaps, slices.DeleteFunc(missing, func(gap Gap) bool { return gap.Reason != NoExchangeRate })...)
+		}
+	}
+	return entries, gaps
 }

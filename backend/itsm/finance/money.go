@@ -2,9 +2,12 @@ package finance
 
 import (
 	"cmp"
+	"math"
 	"math/big"
 	"slices"
 	"strconv"
+
+	"holdfast/backend/core/money"
 )
 
 // MaxMonths limits the number of months that a payment or budget covers.
@@ -34,28 +37,49 @@ func Allocate(cents int64, weights []int64) []int64 {
 	return parts
 }
 
-// allocateEvenly divides an amount into parts that differ by at most a cent. Their number is clamped to between 1 and MaxMonths.
-func allocateEvenly(cents int64, parts int) []int64 {
-	return Allocate(cents, slices.Repeat([]int64{1}, min(max(parts, 1), MaxMonths)))
+// unit is the smallest amount of a currency, to which its shares and products are rounded; see money.Unit.
+type unit int64
+
+func unitOf(currency string) unit { return unit(money.Unit(currency)) }
+
+// allocate is Allocate in whole units. What earlier releases stored of a fraction goes to the first part.
+func (u unit) allocate(cents int64, weights []int64) []int64 {
+	parts := Allocate(cents/int64(u), weights)
+	for i := range parts {
+		parts[i] *= int64(u)
+	}
+	if len(parts) > 0 {
+		parts[0] += cents % int64(u)
+	}
+	return parts
 }
 
-// evenShare returns the part at an index when an amount is divided evenly. The first parts get the remaining cents.
-func evenShare(cents int64, parts, index int) int64 {
-	share, left := cents/int64(parts), cents%int64(parts)
+// allocateEvenly divides an amount into parts that differ by at most a unit. Their number is clamped to between 1 and MaxMonths.
+func (u unit) allocateEvenly(cents int64, parts int) []int64 {
+	return u.allocate(cents, slices.Repeat([]int64{1}, min(max(parts, 1), MaxMonths)))
+}
+
+// evenShare returns the part at an index when an amount is divided evenly. The first parts get the remaining units.
+func (u unit) evenShare(cents int64, parts, index int) int64 {
+	units := cents / int64(u)
+	share, left := units/int64(parts), units%int64(parts)
 	if int64(index) < max(left, -left) {
 		share += int64(cmp.Compare(cents, 0))
 	}
-	return share
+	if index == 0 {
+		return share*int64(u) + cents%int64(u)
+	}
+	return share * int64(u)
 }
 
-// nextShare is like evenShare for one of a series of amounts, of which earlier cents have been divided already. The remaining cents go to
-// the parts in turn, so their running totals never differ by more than a cent.
-func nextShare(earlier, cents int64, parts, index int) int64 {
-	return evenShare(earlier+cents, parts, index) - evenShare(earlier, parts, index)
+// nextShare is like evenShare for one of a series of amounts, of which earlier cents have been divided already. The remaining units go to
+// the parts in turn, so their running totals never differ by more than one.
+func (u unit) nextShare(earlier, cents int64, parts, index int) int64 {
+	return u.evenShare(earlier+cents, parts, index) - u.evenShare(earlier, parts, index)
 }
 
-// MultiplyCents multiplies an amount by a factor and rounds to the cent, halves away from zero.
-func MultiplyCents(cents int64, factor *big.Rat) int64 {
-	product, _ := strconv.ParseInt(new(big.Rat).Mul(big.NewRat(cents, 1), factor).FloatString(0), 10, 64) // saturates on overflow
-	return product
+// multiply multiplies an amount by a factor and rounds it, halves away from zero.
+func (u unit) multiply(cents int64, factor *big.Rat) int64 {
+	product, _ := strconv.ParseInt(new(big.Rat).Mul(big.NewRat(cents, int64(u)), factor).FloatString(0), 10, 64) // saturates on overflow
+	return max(min(product, math.MaxInt64/int64(u)), math.MinInt64/int64(u)) * int64(u)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/money"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/contract"
 	"holdfast/backend/service/sla"
@@ -53,6 +54,7 @@ func (s *Purchases) In(currency string, rates Rates) Source {
 
 // Costs implements Source.
 func (s *Purchases) Costs(month Month, booked []Entry) (entries []Entry) {
+	u := unitOf(s.currency)
 	for _, e := range s.year(month.First().Year).months[month] {
 		services := s.inheritedServices(e.Item, booked)
 		if len(services) == 0 {
@@ -62,7 +64,7 @@ func (s *Purchases) Costs(month Month, booked []Entry) (entries []Entry) {
 			share, shares := e, len(services)
 			share.Item = &Item{Record: e.Record, Service: service, Category: e.Category, Book: e.Book}
 			turn := (k + int(month)) % shares
-			share.Cost, share.Paid = evenShare(e.Cost, shares, turn), evenShare(e.Paid, shares, turn)
+			share.Cost, share.Paid = u.evenShare(e.Cost, shares, turn), u.evenShare(e.Paid, shares, turn)
 			entries = append(entries, share)
 		}
 	}
@@ -138,6 +140,7 @@ func (s *Purchases) year(year int) *purchaseYear {
 // its services, within its own period of validity. A payment in a foreign currency is converted at the rate of its day. Payments without a
 // rate are left out and returned as unrated.
 func (s *Purchases) spread(payments []Payment, from, to sla.Date) (entries []Entry, unrated []Payment) {
+	u := unitOf(s.currency)
 	for i := range payments {
 		p := &payments[i]
 		first, cents, from, to := p.On, p.Cents, from, to
@@ -158,16 +161,17 @@ func (s *Purchases) spread(payments []Payment, from, to sla.Date) (entries []Ent
 			unrated = append(unrated, *p)
 			continue
 		}
-		monthly, shares := allocateEvenly(cents, p.Months), max(len(p.Services), 1)
+		cents = money.Round(cents, int64(u))
+		monthly, shares := u.allocateEvenly(cents, p.Months), max(len(p.Services), 1)
 		for k := range shares {
 			earlier := int64(p.Instalment%shares) * cents
-			paid := nextShare(earlier, cents, shares, k)
+			paid := u.nextShare(earlier, cents, shares, k)
 			item := &Item{Record: p.Record.ID, Service: cmp.Or(p.Services[k:]...), Category: p.Source, Book: BookOf(p.Record)}
 			for month, cost := range monthly {
 				if day := first.AddMonths(month); !day.Before(from) && day.Before(to) {
 					entries = append(entries, Entry{
 						Item: item, Month: MonthOf(day), Day: uint8(day.Day), PaidDay: uint8(p.On.Day),
-						Cost: nextShare(earlier, cost, shares, k), Paid: paid,
+						Cost: u.nextShare(earlier, cost, shares, k), Paid: paid,
 					})
 				}
 				earlier, paid = earlier+cost, 0

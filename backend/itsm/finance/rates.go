@@ -102,12 +102,13 @@ func (r Rates) Convert(amount money.Amount, to string, day sla.Date) (int64, boo
 	if worth == nil {
 		return 0, false
 	}
-	return MultiplyCents(amount.Hundredths, worth), true
+	return unitOf(to).multiply(amount.Hundredths, worth), true
 }
 
 // ConvertPlan converts an asset's plan at the rate of its purchase, so that later rates change no book value. It returns false if that
 // rate is missing.
 func (r Rates) ConvertPlan(plan depreciation.Plan, from, to string) (_ depreciation.Plan, converted bool) {
+	plan.Unit = money.Unit(to)
 	plan.ResidualValue, _ = r.Convert(r.Amount(plan.ResidualValue, from), to, plan.Bought)
 	plan.Price, converted = r.Convert(r.Amount(plan.Price, from), to, plan.Bought)
 	return plan, converted

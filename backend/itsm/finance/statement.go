@@ -1,13 +1,13 @@
 package finance
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
-	"github.com/fxamacker/cbor/v2"
 	"github.com/google/uuid"
 
-	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/finishing"
 	"holdfast/backend/engine/record"
 )
 
@@ -31,13 +31,9 @@ type EntryGroup struct {
 }
 
 const (
-	// partBytes is the size of the parts in which a statement is stored. Each is an edit of its own.
-	partBytes = limit.EditBytesMax / 8
 	// groupEntries keeps a group's columns below the CBOR decoder's limit for arrays.
 	groupEntries = 1 << 16
 	idBytes      = len(record.ID{})
-	// itemIsLast is the key that marks the last part in a value of FieldContent.
-	itemIsLast = "last"
 )
 
 // StatementID returns the id of the record that holds a part of a book's statement. Parts are counted from 0.
@@ -74,32 +70,19 @@ func Statements(entries []Entry, team record.ID) map[string]*Statement {
 }
 
 // Parts encodes the statement as values of FieldContent.
-func (s *Statement) Parts() (parts []record.Value, err error) {
-	data, err := cbor.Marshal(s)
-	for part := range slices.Chunk(data, partBytes) {
-		isLast := (len(parts)+1)*partBytes >= len(data)
-		parts = append(parts, record.Named(map[string]record.Value{itemData: record.Bytes(part), itemIsLast: record.Flag(isLast)}))
-	}
-	return parts, err
-}
+func (s *Statement) Parts() ([]record.Value, error) { return finishing.Split(s, record.ID{}) }
 
 // readStatement returns a book's statement, or nil if a part is missing, hidden or malformed.
 func readStatement(get func(record.ID) *record.State, batch record.ID, book Book) *Statement {
-	var data []byte
-	for part, isLast := 0, false; !isLast; part++ {
-		state := get(StatementID(batch, book, part))
-		if state == nil || state.IsPlaceholder() {
-			return nil
-		}
-		content := state.Shown(FieldContent).AsNamed()
-		data, isLast = append(data, content[itemData].AsBytes()...), content[itemIsLast].AsFlag()
+	part := func(position int) record.Value {
+		return cmp.Or(get(StatementID(batch, book, position)), &record.State{}).Shown(FieldContent)
 	}
 	var s Statement
 	isRagged := func(g EntryGroup) bool {
 		n := len(g.Costs)
 		return len(g.Records) != n*idBytes || len(g.Days) != n || len(g.PaidDays) != n || len(g.Paid) != n
 	}
-	if cbor.Unmarshal(data, &s) != nil || slices.ContainsFunc(s.Groups, isRagged) {
+	if !finishing.Join(part, &s) || slices.ContainsFunc(s.Groups, isRagged) {
 		return nil
 	}
 	return &s

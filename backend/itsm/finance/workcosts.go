@@ -121,10 +121,11 @@ func (s *WorkCosts) month(month Month) *workMonth {
 // goes into the book of that budget's team, because the amount would reveal the rate.
 func (s *WorkCosts) price(m *workMonth, e *Effort) {
 	var parts int64
+	u := unitOf(s.currency)
 	for _, written := range e.Parts {
 		part := visit.ParsePart(written)
 		price, stock := s.partPrice(part.Name, e)
-		price.Hundredths = MultiplyCents(price.Hundredths, part.Amount)
+		price.Hundredths = unitOf(price.Currency).multiply(price.Hundredths, part.Amount)
 		if parts += s.convert(m, e, stock, price); stock == (record.ID{}) {
 			m.gaps = append(m.gaps, Gap{Reason: NoPartPrice, Book: e.Book, Name: part.Name, Day: e.Day})
 		}
@@ -139,22 +140,22 @@ func (s *WorkCosts) price(m *workMonth, e *Effort) {
 			}
 		}
 		rates := s.ratesFor(m, service, e)
-		common := evenShare(m.amount(rates.common, e.Minutes), shares, k)
+		common := u.evenShare(m.amount(u, rates.common, e.Minutes), shares, k)
 		add(Work, e.Book, common)
-		add(Work, Book{e.Site, rates.team}, evenShare(m.amount(rates.restricted, e.Minutes), shares, k)-common)
-		add(Parts, e.Book, evenShare(parts, shares, k))
-		if minutes := evenShare(e.Minutes, shares, k); rates.isMissing && minutes > 0 {
+		add(Work, Book{e.Site, rates.team}, u.evenShare(m.amount(u, rates.restricted, e.Minutes), shares, k)-common)
+		add(Parts, e.Book, u.evenShare(parts, shares, k))
+		if minutes := unit(1).evenShare(e.Minutes, shares, k); rates.isMissing && minutes > 0 {
 			m.gaps = append(m.gaps, Gap{Reason: NoHourlyRate, Book: e.Book, Record: service, Day: e.Day, Minutes: minutes})
 		}
 	}
 }
 
 // amount returns the cost of some minutes at an hourly rate.
-func (m *workMonth) amount(rate, minutes int64) int64 {
+func (m *workMonth) amount(u unit, rate, minutes int64) int64 {
 	key := [2]int64{rate, minutes}
 	cents, known := m.amounts[key]
 	if !known {
-		cents = MultiplyCents(rate, big.NewRat(minutes, 60))
+		cents = u.multiply(rate, big.NewRat(minutes, 60))
 		m.amounts[key] = cents
 	}
 	return cents

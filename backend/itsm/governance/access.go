@@ -91,7 +91,7 @@ func accessKinds() []record.Kind {
 				Facet: true,
 			},
 			{Name: trait.FieldDueOn, Label: "Due date", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
-		}}, trait.HasWorkflow),
+		}}, trait.HasWorkflow, trait.Finishable),
 	}
 }
 

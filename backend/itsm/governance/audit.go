@@ -42,7 +42,7 @@ func auditKinds() []record.Kind {
 			{Name: FieldSampleLists, Label: "Sample sources", Rule: record.RuleSet, Type: record.TypeText},
 			{Name: FieldSampleSize, Label: "Sample size", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldSeed, Label: "Sampling seed", Rule: record.RuleRegister, Type: record.TypeText},
-		}}, trait.HasWorkflow, trait.HasReviewDate),
+		}}, trait.HasWorkflow, trait.HasReviewDate, trait.Finishable),
 		ownedKind(record.Kind{Name: KindFinding, Label: "Finding", Prefix: "FND", Like: likeTickets, Fields: []record.Definition{
 			{
 				Name: FieldAudit, Label: "Audit", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAudit, Required: true,
@@ -59,7 +59,7 @@ func auditKinds() []record.Kind {
 			},
 			{Name: trait.FieldDueOn, Label: "Due date", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
 			{Name: FieldRemediation, Label: "Corrective action", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		}}, trait.HasWorkflow),
+		}}, trait.HasWorkflow, trait.Finishable),
 	}
 }
 

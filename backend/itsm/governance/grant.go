@@ -59,7 +59,7 @@ func (g Grant) Reviewers(campaign record.ID) []record.ID {
 }
 
 // EndReason returns why an access grant must end, or "" if it need not: HolderLeft, Expired, Revoke if a reviewer decided so, or
-// Unanswered if a review closed without an answer. A review answer counts however late it arrives.
+// Unanswered if a review closed without an answer. An answer from before the closing counts however late it arrives.
 func (g Grant) EndReason(now time.Time) string {
 	if !identity.IsActive(g.findOrEmpty(g.Ref(FieldHolder))) {
 		return HolderLeft
@@ -70,11 +70,17 @@ func (g Grant) EndReason(now time.Time) string {
 	for _, campaign := range g.Refs(FieldCampaigns) {
 		if decision := g.LatestAnswer(campaign).Decision; decision == Revoke {
 			return Revoke
-		} else if decision == "" && g.findOrEmpty(campaign).Text(trait.FieldStatus) == Closed {
+		} else if decision == "" && g.wasLeftUnconfirmed(g.findOrEmpty(campaign)) {
 			return Unanswered
 		}
 	}
 	return ""
+}
+
+// wasLeftUnconfirmed reports whether a review that has no answer for the grant has ended it. Reopening the review restores no access.
+func (g Grant) wasLeftUnconfirmed(campaign *record.State) bool {
+	status := campaign.Text(trait.FieldStatus)
+	return status == Closed || status == UnderWay && len(campaign.Shown(trait.FieldClosedAt)) > 0 && g.Text(FieldEndReason) == Unanswered
 }
 
 // AutomaticTransition returns the state to which the grant moves automatically and the end reason, or "" if it stays. Access that a

@@ -91,7 +91,7 @@ func privacyKinds() []record.Kind {
 			delayReasonField,
 			{Name: FieldSubjectsNotifiedAt, Label: "Data subjects notified at", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
-		}}, trait.HasWorkflow, trait.Confidential),
+		}}, trait.HasWorkflow, trait.Confidential, trait.Finishable),
 		ownedKind(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
 			{
 				Name: FieldRetainedKind, Label: "Record type", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true,

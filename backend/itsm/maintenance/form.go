@@ -191,3 +191,13 @@ func ResultsOf(state *record.State) (results []RecordedResult) {
 	})
 	return results
 }
+
+// IsSuperseded reports whether an inspection has been reopened since the result was recorded, so that its form is filled in anew.
+func (r *RecordedResult) IsSuperseded(state *record.State) bool {
+	return len(state.Shown(trait.FieldReopenReason)) > 0 && r.When() < state.Origin(trait.FieldReopenReason).When()
+}
+
+// ValidResults is ResultsOf without the superseded ones.
+func ValidResults(state *record.State) []RecordedResult {
+	return slices.DeleteFunc(ResultsOf(state), func(r RecordedResult) bool { return r.IsSuperseded(state) })
+}

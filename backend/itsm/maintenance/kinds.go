@@ -83,13 +83,13 @@ func planKind() record.Kind {
 			{Name: asset.FieldClass, Label: "Class", Rule: register, Type: record.TypeChoice, Facet: true},
 			{Name: trait.FieldAssets, Label: "Assets", Rule: record.RuleSet, Type: record.TypeRef, Target: asset.Asset, Filter: true},
 			{Name: FieldSite, Label: "Only at site", Rule: register, Type: record.TypeRef, Target: identity.Site},
-			{Name: FieldInterval, Label: "Repeat every", Rule: register, Type: record.TypeInteger},
+			{Name: FieldInterval, Label: "Repeat every", Rule: register, Type: record.TypeInteger, Min: 1, Max: MaxInterval},
 			{Name: FieldIntervalUnit, Label: "Interval unit", Rule: register, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: "day", Label: "Days"}, {Key: "week", Label: "Weeks"}, {Key: "month", Label: "Months"}, {Key: "year", Label: "Years"},
 			}},
 			{Name: FieldFirstDue, Label: "First due date", Rule: register, Type: record.TypeInstant, Day: true},
-			{Name: FieldMeterInterval, Label: "Meter interval", Rule: register, Type: record.TypeInteger},
-			{Name: FieldLeadDays, Label: "Lead time (days)", Rule: register, Type: record.TypeInteger},
+			{Name: FieldMeterInterval, Label: "Meter interval", Rule: register, Type: record.TypeInteger, Min: 1, Max: 1e9},
+			{Name: FieldLeadDays, Label: "Lead time (days)", Rule: register, Type: record.TypeInteger, Max: MaxLeadDays},
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: identity.Team, Facet: true},
 			{Name: trait.FieldAssignee, Label: "Assignee", Rule: register, Type: record.TypeRef, Target: identity.Person, Facet: true},
 		},
@@ -111,7 +111,7 @@ func itemKind() record.Kind {
 			{Name: FieldMax, Label: "Upper limit", Rule: register, Type: record.TypeText, ShownWhen: ofReading},
 			{Name: FieldUnit, Label: "Unit", Rule: register, Type: record.TypeText, ShownWhen: ofReading},
 			{Name: FieldOptional, Label: "Optional", Rule: register, Type: record.TypeFlag},
-			{Name: FieldPosition, Label: "Order", Rule: register, Type: record.TypeInteger},
+			{Name: FieldPosition, Label: "Order", Rule: register, Type: record.TypeInteger, Signed: true},
 		},
 	}
 }
@@ -135,7 +135,7 @@ func inspectionKind() record.Kind {
 			{Name: FieldReported, Label: "Items with an incident", Rule: record.RuleSet, Type: record.TypeText, Hidden: true},
 			{Name: FieldWithdrawn, Label: "Cancelled by the plan", Rule: register, Type: record.TypeFlag, Hidden: true},
 		},
-	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Assignable, trait.HasComments, trait.Linked)
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Assignable, trait.HasComments, trait.Linked, trait.Finishable)
 }
 
 func planField() record.Definition {

@@ -7,10 +7,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"holdfast/app/apptest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange/imports"
+	"holdfast/backend/itsm/finance"
 )
 
 // world is a site with the amounts that were entered there.
@@ -19,6 +21,7 @@ type world struct {
 	base    currency
 	entries []*entry
 	targets map[string]string // a record of each kind to which others must refer
+	rates   int
 }
 
 // waysIn store entries of one field. None of them names the base currency, except by its sign.
@@ -58,7 +61,12 @@ func (w *world) amountFields(e *entry) apptest.Fields {
 
 func (w *world) required(t *testing.T, kind *record.Kind, title string) apptest.Fields {
 	t.Helper()
-	return w.RequiredFields(t, kind, title, w.targets)
+	fields := w.RequiredFields(t, kind, title, w.targets)
+	if kind.Name == finance.KindLabourRate { // only one can begin on a day
+		w.rates++
+		fields[finance.FieldFrom] = time.Date(2026, 2, 2-w.rates, 0, 0, 0, 0, time.UTC).Format(time.RFC3339)
+	}
+	return fields
 }
 
 func (w *world) importTable(t *testing.T, entries []*entry, cells func(*entry) apptest.Fields) {

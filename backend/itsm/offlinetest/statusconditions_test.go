@@ -55,9 +55,9 @@ func TestAReleaseWaitsForAChangeThatItsCompleterHadNotSeen(t *testing.T) {
 			s.devices[ben].Edit(t, id, object{
 				"op": "transition", "to": "review", "with": object{change.FieldClosureCode: change.Successful},
 			})
-			for _, release := range []string{unchecked, id} {
-				s.devices[cem].Edit(t, release, object{"op": "add", "field": "changes", "value": member})
-			}
+			addition := object{"op": "add", "field": "changes", "value": member}
+			s.devices[cem].AssertRefused(t, "/records/"+unchecked+"/changes", apptest.EditBody(addition), "is finished")
+			s.devices[cem].Edit(t, id, addition)
 		})
 		s.awaitStatus(t, id, "deploy")
 		apptest.AssertContains(t, s.leader.Body(t, "/records/"+id+"/history"), "back in deployment")

@@ -112,7 +112,10 @@ func withTicketFields(kind record.Kind) record.Kind {
 		{Name: trait.FieldAssignmentLog, Label: "Assignment reason", Rule: record.RuleList, Type: record.TypeEntry},
 		{Name: FieldMergedInto, Label: "Merged into", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 		{Name: FieldVisitStart, Label: "Visit start", Rule: record.RuleRegister, Type: record.TypeInstant},
-		{Name: FieldVisitEnd, Label: "Visit end", Rule: record.RuleRegister, Type: record.TypeInstant, Start: FieldVisitStart},
+		{
+			Name: FieldVisitEnd, Label: "Visit end", Rule: record.RuleRegister, Type: record.TypeInstant, Start: FieldVisitStart,
+			IsPlanned: true,
+		},
 		{Name: FieldNative, Label: "Created in Holdfast", Rule: record.RuleRegister, Type: record.TypeFlag, Hidden: true},
 		trait.IntendedWork(),
 		{Name: trait.FieldSplitFrom, Label: "Split from a message", Rule: record.RuleRegister, Type: record.TypeRef, Hidden: true},

@@ -30,6 +30,8 @@ type TargetSet struct {
 	Approval      Target
 	Agreements    []PartyTarget
 	Options       ClockOptions
+	// IsForNewTickets says that a ticket which is older than this version of the policy keeps the targets that it had.
+	IsForNewTickets bool
 }
 
 // PartyTarget is how long a team or supplier may hold a ticket under its OLA or underpinning contract.

@@ -36,7 +36,7 @@ func Kinds() []record.Kind {
 		Name: Task, Label: "Task", Prefix: "TSK", Title: trait.FieldTitle, Like: "ticket", RestrictedWith: []string{FieldFor},
 		Fields: append([]record.Definition{
 			{Name: FieldFor, Label: "Belongs to", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
-			{Name: FieldPosition, Label: "Order", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldPosition, Label: "Order", Rule: record.RuleRegister, Type: record.TypeInteger, Signed: true},
 			{Name: FieldAfter, Label: "Preceding tasks", Rule: record.RuleSet, Type: record.TypeRef, Target: Task},
 			{Name: FieldPhase, Label: "Section", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldCompulsory, Label: "Mandatory", Rule: record.RuleRegister, Type: record.TypeFlag},

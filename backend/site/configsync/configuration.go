@@ -251,7 +251,7 @@ func (se *Service) activate(ctx context.Context, commit config.Hash) error {
 			))
 	}
 	rules := se.rulebookOf(value, shortHash(commit))
-	rules.At, rules.Earlier = se.rulebookAt, se.earlierRulebooks
+	rules.At, rules.Earlier, rules.Published = se.rulebookAt, se.earlierRulebooks, se.publishedRulebooks
 	version := &Version{
 		Commit: commit, at: se.env.Wall(), Tree: tree, Value: value, rulebook: rules, published: sync.OnceValue(se.listPublications),
 	}

@@ -123,3 +123,12 @@ func (se *Service) readRulebook(commit config.Hash) *desk.Rulebook {
 	}
 	return se.rulebookOf(value, name)
 }
+
+// publishedRulebooks implements desk.Rulebook.Published. The starter configuration comes last.
+func (se *Service) publishedRulebooks(yield func(clock.Stamp, func() *desk.Rulebook) bool) {
+	for _, version := range slices.Backward(append([]publication{{}}, se.current.Load().published()...)) {
+		if !yield(version.stamp, func() *desk.Rulebook { return se.formerRulebook(version.commit) }) {
+			return
+		}
+	}
+}

@@ -136,13 +136,13 @@ func (se *Service) DraftDesks(ctx context.Context, name, text string) (draft, re
 		return nil, nil, err
 	}
 	rules := se.rulebookOf(loaded, branchDraft)
-	rules.At = se.rulebookAt
+	rules.At, rules.Published = se.rulebookAt, se.publishedRulebooks
 	rememberRemoved(rules, se.Rulebook().Lineage)
 	if draft, err = se.env.NewDesk(rules); err != nil || loaded.SLAFingerprint == se.InForce().Value.SLAFingerprint {
 		return draft, nil, err
 	}
 	timeless := *rules
-	timeless.At = nil
+	timeless.At, timeless.Published = nil, nil
 	retroactive, err = se.env.NewDesk(&timeless)
 	return draft, retroactive, err
 }

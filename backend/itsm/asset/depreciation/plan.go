@@ -16,6 +16,7 @@ type Plan struct {
 	Months        int   // the useful life; 0 means that the asset is not depreciated
 	Bought        sla.Date
 	Disposed      sla.Date // the date of sale or disposal; zero if the asset is still owned
+	Unit          int64    // to which the amounts are rounded; see money.Unit
 	// Former lists the useful lives that applied before Months, oldest first.
 	Former []FormerLife
 }
@@ -57,7 +58,7 @@ func (p Plan) AccumulatedDepreciation(day sla.Date) int64 {
 	start := 0
 	depreciate := func(life, until int) {
 		if left := max(life-start, 1); life > 0 {
-			total += prorate(p.Price-p.ResidualValue-total, int64(max(0, min(until-start, left))), int64(left))
+			total += prorate(p.Price-p.ResidualValue-total, int64(max(0, min(until-start, left))), int64(left), max(p.Unit, 1))
 		}
 	}
 	for _, life := range p.Former {
@@ -71,10 +72,13 @@ func (p Plan) AccumulatedDepreciation(day sla.Date) int64 {
 // BookValue returns the value at the end of the month that contains day. After a disposal it returns the value at disposal, not 0.
 func (p Plan) BookValue(day sla.Date) int64 { return p.Price - p.AccumulatedDepreciation(day) }
 
-// prorate returns sum × months / totalMonths, rounded half up. Because it always starts from the whole sum, the monthly amounts add up
-// exactly.
-func prorate(sum, months, totalMonths int64) int64 {
-	return (2*sum*months + totalMonths) / (2 * totalMonths)
+// prorate returns sum × months / totalMonths, rounded half up to a unit. Because it always starts from the whole sum, the monthly amounts
+// add up exactly.
+func prorate(sum, months, totalMonths, unit int64) int64 {
+	if months == totalMonths {
+		return sum
+	}
+	return min((2*sum*months+totalMonths*unit)/(2*totalMonths*unit)*unit, sum)
 }
 
 // monthsBetween returns the difference in calendar months, ignoring the days. It is negative if to lies in an earlier month.

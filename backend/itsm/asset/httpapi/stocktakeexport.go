@@ -29,7 +29,7 @@ func exportStocktake(ctx context.Context, r *site.ReadContext, in *stocktakeExpo
 	if err != nil {
 		return nil, err
 	}
-	result := tally.View(math.MaxInt)
+	result := tally.View(ctx, r, math.MaxInt)
 	localizer := site.Localizer{Overrides: site.ParseOverrides(in.Words)}
 	var rows [][]tabular.Cell
 	add := func(outcome string, devices ...assetservice.CountedAsset) {

@@ -5,9 +5,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/google/uuid"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/record"
 	assetservice "holdfast/backend/itsm/asset/service"
 	"holdfast/backend/site"
 )
@@ -84,9 +89,9 @@ func TestDuplicateAssetsAreMerged(t *testing.T) {
 		"name": "nb-one", "class": "laptop", "serial": "SN-1", "asset_tag": "A-1", "location": "Room 2",
 	})
 	left := p.Create(t, "person", map[string]any{"title": "Emil", "active": false})
-	p.Create(t, "asset", map[string]any{
-		"name": "scr-1", "class": "screen", "user": left, "purchased_at": "2026-03-01T00:00:00Z", "warranty_until": "2025-03-01T00:00:00Z",
-	})
+	screen := p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen", "user": left, "purchased_at": "2026-03-01T00:00:00Z"})
+	early := record.Instant(clock.At(time.Date(2025, 3, 1, 0, 0, 0, 0, time.UTC))) // as 0.4 accepted it
+	p.Mutate(t, uuid.MustParse(screen), record.Mutation{Op: record.OpSet, Field: "warranty_until", Value: early})
 	findings := func() map[string]string {
 		found := map[string]string{}
 		for _, one := range apptest.Get[assetservice.DataQualityIssues](t, p, "/assets/untidy").Found {
@@ -140,5 +145,20 @@ func TestMergedAssetsKeepAttributesAndSoftware(t *testing.T) {
 	}
 	if note := assetNotes(t, p, "nb-1")[0]; note != "Merged with a duplicate record: AST-LYO-00002 · nb-one" {
 		t.Errorf("the note says %q", note)
+	}
+}
+
+func TestDepreciationHasTheDecimalsOfItsCurrency(t *testing.T) {
+	p := apptest.New(t)
+	id := p.Create(t, "asset", apptest.Fields{
+		"name": "nb-1", "class": "laptop", "price": 10_000_000, "currency": "JPY", "life_months": 36,
+		"purchased_at": "2025-01-01T00:00:00Z",
+	})
+	var yen []float64
+	for _, year := range apptest.Get[assetservice.DepreciationSchedule](t, p, "/assets/"+id+"/value").Years {
+		yen = append(yen, float64(year.Depreciation)/100)
+	}
+	if !slices.Equal(yen, []float64{33333, 33334, 33333}) {
+		t.Errorf("the years write off %v", yen)
 	}
 }

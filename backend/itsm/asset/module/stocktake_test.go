@@ -98,16 +98,17 @@ func TestStocktakeClassifiesScannedAssets(t *testing.T) {
 
 func TestStocktakeReportsNeitherLoansNorDuplicatesAsMissing(t *testing.T) {
 	p := apptest.New(t)
-	var round string
-	for range 2 {
-		round = p.Create(t, "stocktake", map[string]any{"location": "Lyon", "unknown_codes": []string{"X999"}})
+	var rounds [2]string
+	for i := range rounds {
+		rounds[i] = p.Create(t, "stocktake", map[string]any{"location": "Lyon", "unknown_codes": []string{"X999"}})
 		p.Create(t, "asset", map[string]any{"name": "new", "class": "laptop", "asset_tag": "X999", "location": "Lyon"})
+	}
+	lent := p.Create(t, "asset", map[string]any{"name": "lent", "class": "laptop", "location": "Lyon", "lent_until": p.Clock.Day(5)})
+	p.CommitEdit(t, lent, map[string]any{"op": "transition", "to": "in_use"})
+	for _, round := range rounds {
 		p.CommitEdit(t, round, map[string]any{"op": "transition", "to": "finished"})
 	}
-	lent := p.Create(t, "asset", map[string]any{
-		"name": "lent", "class": "laptop", "location": "Lyon", "lent_until": "2027-01-15T00:00:00Z",
-	})
-	p.CommitEdit(t, lent, map[string]any{"op": "transition", "to": "in_use"})
+	round := rounds[1]
 	waittest.For(t, "one asset on loan and one found", func() (any, bool) {
 		view := apptest.Get[assetservice.Stocktake](t, p, "/records/"+round+"/stocktake")
 		return view, view.Lent.Total == 1 && view.Found.Total == 1 && view.Missing.Total == 0 && view.Expected == 1

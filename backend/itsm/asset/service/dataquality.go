@@ -111,13 +111,15 @@ func retiredAt(state *record.State) clock.Stamp {
 type DataQualityIssues struct {
 	Total int                `json:"total"`
 	Found []DataQualityIssue `json:"found" doc:"the first issues"`
+
+	Impossible []site.ImpossibleValue `json:"impossible" doc:"the first values that cannot be true, in records of any kind; total counts all"`
 }
 
 // maxIssuesShown limits the issues in a response.
 const maxIssuesShown = 200
 
 // ListDataQualityIssues finds assets that are duplicates, are assigned to leavers, were seen after retirement, or have a warranty that
-// ends before their purchase. It counts all and lists up to maxIssuesShown.
+// ends before their purchase, and impossible values of any kind. It counts all and lists up to maxIssuesShown.
 func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (DataQualityIssues, error) {
 	found := slices.Concat(findDuplicates(r.Services), findAssignedToLeavers(r.Services), findSeenAfterRetirement(r))
 	table := r.Tables.For(asset.Asset)
@@ -134,7 +136,13 @@ func ListDataQualityIssues(_ context.Context, r *site.ReadContext) (DataQualityI
 	slices.SortStableFunc(found, func(a, b DataQualityIssue) int {
 		return cmp.Or(cmp.Compare(a.What, b.What), r.CompareNames(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
 	})
-	return DataQualityIssues{Total: len(found), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...)}, nil
+	impossible := slices.DeleteFunc(site.ListImpossibleValues(r), func(value site.ImpossibleValue) bool {
+		return value.Field == asset.FieldWarrantyUntil // it is listed above, with a fix
+	})
+	return DataQualityIssues{
+		Total: len(found) + len(impossible), Found: append([]DataQualityIssue{}, found[:min(len(found), maxIssuesShown)]...),
+		Impossible: append([]site.ImpossibleValue{}, impossible[:min(len(impossible), maxIssuesShown)]...),
+	}, nil
 }
 
 // MergeAsset is site.MergeRecords for assets only.

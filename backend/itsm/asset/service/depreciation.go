@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/core/money"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -236,8 +237,10 @@ func GetDepreciationSchedule(r *site.ReadContext, state *record.State, in site.Z
 	}
 	books := financeconfig.BooksOf(r.Config.Published().Configuration())
 	plan, missingFields := depreciation.PlanOf(state, usefulLives(r.Services), zone)
+	currency := r.AmountOf(state, asset.FieldPrice).Currency
+	plan.Unit = money.Unit(currency)
 	view := DepreciationSchedule{
-		MissingFields: missingFields, Currency: r.AmountOf(state, asset.FieldPrice).Currency, Price: plan.Price, Months: plan.Months,
+		MissingFields: missingFields, Currency: currency, Price: plan.Price, Months: plan.Months,
 		DisposedOn: site.FormatDate(plan.Disposed), Years: []DepreciationYear{}, Value: plan.BookValue(today),
 	}
 	for _, entry := range plan.Schedule(books.YearBegins) {

@@ -12,8 +12,8 @@ func Extension() site.Extension {
 	return site.Extension{
 		DoubleWork: site.DoubleWorkRules(OverdrawnStock()),
 		Kinds: map[string]site.Presenter{
-			asset.Asset:     {IconField: asset.FieldClass, UserField: asset.FieldUser, Validate: validateMeter},
-			stocktake.Round: {PhoneFields: []string{trait.FieldStatus}},
+			asset.Asset:     {IconField: asset.FieldClass, UserField: asset.FieldUser},
+			stocktake.Round: {PhoneFields: []string{trait.FieldStatus}, Result: stocktakeLines},
 		},
 		Fields: map[string]site.FieldOptions{
 			asset.FieldSeenIn:        site.Computed,

@@ -61,8 +61,7 @@ func moveAfterScan(history []record.Change, edit record.EditID, round record.ID)
 
 // isAtRound reports whether a location is the round's own, and not merely a room within it.
 func isAtRound(location string, round *record.State) bool {
-	place := round.Text(stocktake.FieldLocation)
-	return stocktake.IsWithin(location, place) && stocktake.IsWithin(place, location)
+	return stocktake.IsSamePlace(location, round.Text(stocktake.FieldLocation))
 }
 
 // locationsAfterUndo returns, by asset id, where undoing a scan of the round would move the asset back to.

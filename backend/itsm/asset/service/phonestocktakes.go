@@ -144,7 +144,7 @@ func StartRound(ctx context.Context, v *site.Services, action phone.Action, in *
 	return err
 }
 
-// RecordSighting saves or undoes a scan. Like a laptop's offline scan, it counts even if the stock-take has been completed since.
+// RecordSighting saves or undoes a scan. Like a laptop's offline scan, it is kept even if the stock-take has been completed since.
 func RecordSighting(ctx context.Context, v *site.Services, action phone.Action, in *PhoneSighting) error {
 	r := v.NewReadContext()
 	round, err := r.Find(ctx, stocktake.Round, in.Round)

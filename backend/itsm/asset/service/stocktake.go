@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -54,7 +55,7 @@ type UnknownCode struct {
 // Stocktake combines all rounds at a location, listing each asset once.
 type Stocktake struct {
 	Place     string        `json:"place"`
-	Rounds    []RoundView   `json:"rounds" doc:"the rounds at this location in this week, earliest first"`
+	Rounds    []RoundView   `json:"rounds" doc:"earliest first"`
 	Expected  int           `json:"expected" doc:"the devices expected at this location"`
 	Found     CountedAssets `json:"found" doc:"seen at their recorded location"`
 	Missing   CountedAssets `json:"missing" doc:"expected but not seen"`
@@ -62,6 +63,9 @@ type Stocktake struct {
 	Elsewhere CountedAssets `json:"elsewhere" doc:"seen, but recorded at another location or none"`
 	Retired   CountedAssets `json:"retired" doc:"seen, although they are retired or disposed of"`
 	Unknown   []UnknownCode `json:"unknown"`
+
+	Finished  *site.FinishedView `json:"finished,omitempty" doc:"present once all rounds are completed"`
+	LateScans int                `json:"lateScans,omitempty" doc:"the assets that were scanned after the completion, and do not count"`
 }
 
 // ScanResult is the result of one scan.
@@ -80,7 +84,7 @@ type stocktakeTally struct {
 	rounds         []*record.State
 	counterByRound map[record.ID]string // the name of the person counting, by round
 	unknown        []UnknownCode
-	found          map[record.ID][]string // who scanned an asset before it was known on this device
+	found          map[record.ID][]record.ID // the rounds that scanned an asset before it was known on this device
 }
 
 // LoadTally loads a round, which is one person's count at a location, together with the other rounds of the same stock-take. It fails
@@ -90,7 +94,9 @@ func LoadTally(v *site.Services, round *record.State) (*stocktakeTally, error) {
 		return nil, fault.New(fault.Invalid, "api.stocktake", i18n.T("asset.notAStocktake", "This record is not a stocktake."))
 	}
 	records := v.Desk.Records()
-	candidates := records.Find(stocktake.Round, nil)
+	candidates := records.OfKind(stocktake.Round, v.Tables.For(stocktake.Round).FindByName(func(place string) bool {
+		return stocktake.IsSamePlace(place, round.Text(stocktake.FieldLocation))
+	}))
 	return newTally(v, round, candidates), records.Err()
 }
 
@@ -98,7 +104,7 @@ func LoadTally(v *site.Services, round *record.State) (*stocktakeTally, error) {
 func newTally(v *site.Services, round *record.State, candidates []*record.State) *stocktakeTally {
 	c := &stocktakeTally{
 		Services: v, place: round.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
-		found: map[record.ID][]string{},
+		found: map[record.ID][]record.ID{},
 	}
 	states := map[record.ID]*record.State{round.ID: round}
 	roundInfos := []stocktake.RoundInfo{stocktake.RoundInfoOf(round)}
@@ -122,7 +128,7 @@ func (t *stocktakeTally) resolveUnknownCodes(round *record.State) {
 	for _, element := range round.Fields[stocktake.FieldUnknownCodes].Elements {
 		code := element.Value.AsText()
 		if id := findAssetByCode(t.Services, code); id != (record.ID{}) {
-			t.found[id] = append(t.found[id], t.counterByRound[round.ID])
+			t.found[id] = append(t.found[id], round.ID)
 		} else if !slices.ContainsFunc(t.unknown, func(other UnknownCode) bool { return strings.EqualFold(other.Code, code) }) {
 			t.unknown = append(t.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: t.counterByRound[round.ID]})
 		}
@@ -169,20 +175,28 @@ func retiredRank(v *site.Services, id record.ID) int {
 	return 0
 }
 
-// seenAssets returns every asset that anybody counted in this stock-take, with the names of the people who saw it.
-func (t *stocktakeTally) seenAssets() map[record.ID][]string {
-	seen := map[record.ID][]string{}
-	for id, by := range t.found {
-		seen[id] = slices.Clone(by)
-	}
+// seenAssets returns every asset that anybody counted in this stock-take, with the rounds that saw it.
+func (t *stocktakeTally) seenAssets() map[record.ID][]record.ID {
+	seen := maps.Clone(t.found)
 	for _, round := range t.rounds {
 		for _, id := range t.assetsSeenIn(round.ID) {
-			if who := t.counterByRound[round.ID]; !slices.Contains(seen[id], who) {
-				seen[id] = append(seen[id], who)
+			if !slices.Contains(seen[id], round.ID) {
+				seen[id] = append(slices.Clip(seen[id]), round.ID)
 			}
 		}
 	}
 	return seen
+}
+
+// counters returns the names of the people who made some rounds, each once.
+func (t *stocktakeTally) counters(rounds []record.ID) []string {
+	names := []string{}
+	for _, round := range rounds {
+		if name := t.counterByRound[round]; !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // assetsSeenIn returns the assets recorded as seen in a round, which is one person's count at a location.
@@ -208,11 +222,11 @@ func (t *stocktakeTally) expectedAssets() []record.ID {
 func (t *stocktakeTally) outcome(device *CountedAsset) string {
 	switch {
 	case device.StatusPhase == string(workflow.Closed):
-		return "retired"
+		return groupRetired
 	case stocktake.IsWithin(device.Location, t.place):
-		return "found"
+		return groupFound
 	}
-	return "elsewhere"
+	return groupElsewhere
 }
 
 // countedAssetView returns an asset as a stock-take result shows it, with its tag, location and user. by names the people who saw it.
@@ -242,52 +256,6 @@ func userName(v *site.Services, table *query.Table, row *query.Row) string {
 		return v.Ref(user).TitleOrEmpty()
 	}
 	return ""
-}
-
-// View returns the stocktake's rounds, its unknown codes, and its assets classified as found, elsewhere, retired, missing or on loan, with
-// a total and up to maxAssets entries for each outcome. An unseen asset that is on loan does not count as expected, and one with the same
-// tag as a seen asset is left out as a duplicate.
-func (t *stocktakeTally) View(maxAssets int) Stocktake {
-	view := Stocktake{Place: t.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, t.unknown...)}
-	for _, round := range t.rounds {
-		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: round.Created.When().Time(),
-			Open: isRoundOpen(round),
-			Seen: len(t.assetsSeenIn(round.ID)),
-		})
-	}
-	seen, expected := t.seenAssets(), t.expectedAssets()
-	labels := map[string]bool{}
-	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
-	for id, by := range seen {
-		device := countedAssetView(t.Services, id, by)
-		labels[strings.ToLower(device.Tag)] = true
-		list := lists[t.outcome(&device)]
-		list.Assets = append(list.Assets, device)
-	}
-	for _, id := range expected {
-		if _, was := seen[id]; was {
-			view.Expected++
-			continue
-		}
-		switch device := countedAssetView(t.Services, id, nil); {
-		// a duplicate record of an asset that was seen; the data quality list reports it
-		case device.Tag != "" && labels[strings.ToLower(device.Tag)]:
-		case isLent(t.Services, device.Status, id):
-			view.Lent.Assets = append(view.Lent.Assets, device)
-		default:
-			view.Expected++
-			view.Missing.Assets = append(view.Missing.Assets, device)
-		}
-	}
-	for _, list := range []*CountedAssets{&view.Found, &view.Elsewhere, &view.Retired, &view.Missing, &view.Lent} {
-		slices.SortFunc(list.Assets, func(a, b CountedAsset) int {
-			return cmp.Or(t.CompareNames(a.Location, b.Location), t.CompareNames(a.Title, b.Title), cmp.Compare(a.ID, b.ID))
-		})
-		list.Total = len(list.Assets)
-		list.Assets = append([]CountedAsset{}, list.Assets[:min(list.Total, maxAssets)]...)
-	}
-	return view
 }
 
 // isLent reports whether an asset is in use and has a date on which it is due back.
@@ -351,9 +319,9 @@ func (t *stocktakeTally) RecordScan(ctx context.Context, round record.ID, code s
 		}
 		by, was := t.seenAssets()[seen]
 		if !was {
-			by = []string{t.counterByRound[round]}
+			by = []record.ID{round}
 		}
-		device := countedAssetView(t.Services, seen, by)
+		device := countedAssetView(t.Services, seen, t.counters(by))
 		scanned.Asset, scanned.Again, scanned.Outcome = &device, was, t.outcome(&device)
 		intent = sightingIntent(seen, round)
 	}

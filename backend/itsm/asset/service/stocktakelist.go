@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset/stocktake"
 	"holdfast/backend/site"
 )
@@ -26,28 +25,18 @@ type StocktakeList struct {
 // ListStocktakes groups all rounds into stock-takes and returns them newest first. A stock-take is open while any of its rounds is.
 func ListStocktakes(_ context.Context, r *site.ReadContext) (StocktakeList, error) {
 	var rounds []stocktake.RoundInfo
-	table := r.Tables.For(stocktake.Round)
-	for _, id := range table.Matching(nil) {
-		if row, there := table.Row(id); there {
-			rounds = append(rounds, stocktake.RoundInfo{ID: id, Place: row.Title, Begun: row.Created.Time()})
-		}
+	for _, state := range r.Cache.Find(stocktake.Round, nil) {
+		rounds = append(rounds, stocktake.RoundInfoOf(state))
 	}
-	slices.SortFunc(rounds, func(a, b stocktake.RoundInfo) int { return a.Begun.Compare(b.Begun) })
 	list := StocktakeList{Stocktakes: []ListedStocktake{}}
-	listed := map[record.ID]bool{}
-	for _, first := range rounds {
-		if listed[first.ID] {
-			continue
-		}
-		entry := ListedStocktake{ID: first.ID.String(), Place: first.Place, Begun: first.Begun}
-		for _, round := range stocktake.RelatedRounds(first.ID, rounds) {
-			listed[round.ID] = true
-			if r.RecordSummary(round.ID).Status != stocktake.Finished {
+	for _, group := range slices.Backward(stocktake.Group(rounds)) {
+		entry := ListedStocktake{ID: group[0].ID.String(), Place: group[0].Place, Begun: group[0].Begun.Time()}
+		for _, round := range group {
+			if isRoundOpen(r.Cache.Get(round.ID)) {
 				entry.ID, entry.Open = round.ID.String(), true
 			}
 		}
 		list.Stocktakes = append(list.Stocktakes, entry)
 	}
-	slices.Reverse(list.Stocktakes)
 	return list, nil
 }

@@ -14,12 +14,12 @@ const maxAssetsPerOutcome = 300
 
 // GetStocktake returns the combined result of all rounds of the stock-take to which a round belongs, with up to maxAssetsPerOutcome
 // assets for each outcome.
-func GetStocktake(_ context.Context, r *site.ReadContext, state *record.State) (none Stocktake, err error) {
+func GetStocktake(ctx context.Context, r *site.ReadContext, state *record.State) (none Stocktake, err error) {
 	c, err := LoadTally(r.Services, state)
 	if err != nil {
 		return none, err
 	}
-	return c.View(maxAssetsPerOutcome), nil
+	return c.View(ctx, r, maxAssetsPerOutcome), nil
 }
 
 // ScanAsset records a scanned code or a chosen asset in the user's own round of a stock-take, starting that round if necessary.

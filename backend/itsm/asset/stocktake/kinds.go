@@ -35,7 +35,7 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldUnknownCodes, Label: "Unknown codes", Rule: record.RuleSet, Type: record.TypeText},
 		},
-	}, trait.HasWorkflow)}
+	}, trait.HasWorkflow, trait.Finishable)}
 }
 
 // Workflows returns the workflow of a stock-take round: in progress or finished.

@@ -18,6 +18,9 @@ func IsWithin(location, place string) bool {
 	return rest == "" || !unicode.IsLetter(next) && !unicode.IsDigit(next)
 }
 
+// IsSamePlace reports whether two texts name one location.
+func IsSamePlace(a, b string) bool { return normalizeLocation(a) == normalizeLocation(b) }
+
 // normalizeLocation folds case and white space, which people do not type consistently.
 func normalizeLocation(place string) string {
 	return strings.ToLower(strings.Join(strings.Fields(place), " "))

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset/stocktake"
 )
@@ -30,7 +31,7 @@ func TestARoomLiesInItsBuilding(t *testing.T) {
 
 // Rounds that two people start independently form one stock-take; last year's round does not belong to it.
 func TestRoundsAtOnePlaceInOneWeekAreOneStockTake(t *testing.T) {
-	day := func(n int) time.Time { return time.Date(2026, 12, n, 9, 0, 0, 0, time.UTC) }
+	day := func(n int) clock.Stamp { return clock.At(time.Date(2026, 12, n, 9, 0, 0, 0, time.UTC)) }
 	id := func(n byte) record.ID { return record.ID{15: n} }
 	walks := []stocktake.RoundInfo{
 		{ID: id(4), Place: "Building 1", Begun: day(20)},

@@ -44,7 +44,7 @@ func Kinds() []record.Kind {
 				},
 				{Name: FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: Customer, Facet: true},
 				{Name: FieldMinutes, Label: "Meeting minutes", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			}}, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasReviewDate, trait.HasComments, trait.Linked),
+			}}, trait.Titled, trait.HasWorkflow, trait.Owned, trait.HasReviewDate, trait.HasComments, trait.Linked, trait.Finishable),
 	}
 }
 

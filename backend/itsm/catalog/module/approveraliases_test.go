@@ -62,7 +62,7 @@ func TestAnApproverCountsAsWhoeverInventedAndAppointedThem(t *testing.T) {
 			vote, first, second := "/records/"+id+"/vote", mia, ana.As(olga)
 			switch way {
 			case "former owner":
-				mia.Set(t, service, "owner", owner)
+				mia.Set(t, service, "owner", mia.Actor().Person) // who has a seat already, so that Olga keeps hers
 			case "alias first":
 				first, second = second, first
 			}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/apptest"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
@@ -152,4 +153,14 @@ func TestTheNewWorkflowIsOfferedAndTakenWithoutTheRoles(t *testing.T) {
 	}
 	apptest.AssertContains(t, p.Body(t, "/config/starter"), roles)
 	apptest.AssertOmits(t, p.Body(t, "/config/starter"), workflow)
+}
+
+func TestACorrectedManagerIsAskedInsteadOfTheFormerOne(t *testing.T) {
+	p := newRequestDesk(t)
+	id := p.request(t, p.service)
+	p.requireAsked(t, id, "Max")
+	p.Set(t, p.eva, "superior", p.Create(t, "person", apptest.Fields{"title": "Mia"}))
+	p.Settle(t)
+	waittest.Equal(t, "the approver", "Mia", func() string { return p.Desk().NameOf(p.Record(t, id).Refs("deciders")[0]) })
+	p.requireAsked(t, id, "Mia")
 }

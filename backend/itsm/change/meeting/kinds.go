@@ -42,7 +42,7 @@ func Kinds() []record.Kind {
 			{Name: FieldServices, Label: "Limit to services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 			{Name: FieldAttendance, Label: "Attendance", Rule: record.RuleList, Type: record.TypeEntry},
 		},
-	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked, trait.Finishable)}
 }
 
 // Workflows returns the workflow of a CAB meeting.

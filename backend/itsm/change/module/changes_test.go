@@ -281,7 +281,7 @@ func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 	refused(
 		"/records/change",
 		apptest.CreateBody("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"),
-		"before the start",
+		"“End” cannot be before “Start”",
 	)
 	id := createChange(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), nil)
 	if mine := apptest.Get[changeservice.ScheduleConflicts](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
@@ -293,11 +293,12 @@ func TestImplementationNeedsApprovalAndItsPlannedWindow(t *testing.T) {
 	p.Transition(t, rollout, release.Build, release.Test, release.Approve, release.Ready)
 	step(rollout, release.Deploy, "approved or removed from the release first: New firmware.")
 	p.Transition(t, id, "assess", "authorize", "scheduled")
-	p.Transition(t, rollout, release.Deploy)
+	step(rollout, release.Deploy, "Only emergency changes are allowed during the change freeze “Freeze”")
 	step(id, "implement", "Only emergency changes are allowed during the change freeze “Freeze”")
 	p.Clock.Advance(20 * time.Hour)
 	step(id, "implement", "outside the planned window")
 	p.Clock.Advance(10 * time.Hour)
+	p.Transition(t, rollout, release.Deploy)
 	p.Transition(t, id, "implement")
 }
 

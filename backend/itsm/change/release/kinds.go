@@ -48,7 +48,10 @@ func Kinds() []record.Kind {
 			{Name: FieldChanges, Label: "Changes", Rule: set, Type: record.TypeRef, Target: change.Change, Filter: true, Judged: true},
 			{Name: FieldFixes, Label: "Problems fixed", Rule: set, Type: record.TypeRef, Target: "problem", Filter: true},
 			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant, Judged: true},
-			{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Judged: true, Start: trait.FieldStart},
+			{
+				Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Judged: true, Start: trait.FieldStart,
+				IsPlanned: true,
+			},
 			{Name: trait.FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
 			text(change.FieldPlan, "Implementation plan"),
 			text(change.FieldBackoutPlan, "Backout plan"),
@@ -57,7 +60,7 @@ func Kinds() []record.Kind {
 			change.ClosureCodeField(),
 		}),
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.Owned, trait.Tagged, trait.HasComments, trait.Imported, trait.Linked,
-		trait.HasApprovals),
+		trait.HasApprovals, trait.Finishable),
 		trait.FieldTitle, trait.FieldDescription, change.FieldPlan, change.FieldBackoutPlan)}
 }
 

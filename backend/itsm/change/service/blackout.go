@@ -48,10 +48,10 @@ func refuseBlackout(d *desk.Desk, r record.Reader, mutations []record.Mutation) 
 	return nil, nil
 }
 
-// reschedules reports whether a mutation edits a field that decides whether a change lies in a blackout: its start, end, assets or
-// type.
+// reschedules reports whether a mutation edits a field that decides whether a change lies in a blackout: its start, end, assets, services
+// or type.
 func reschedules(m record.Mutation) bool {
-	return slices.Contains([]string{trait.FieldStart, trait.FieldEnd, change.FieldAssets, change.FieldType}, m.Field)
+	return slices.Contains([]string{trait.FieldStart, trait.FieldEnd, change.FieldAssets, change.FieldServices, change.FieldType}, m.Field)
 }
 
 // approves reports whether a mutation casts a vote in favour.
@@ -72,13 +72,14 @@ func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mut
 		return "", false
 	}
 	planned := change.ScheduleOf(state, value)
+	sets := map[string]*[]record.ID{change.FieldAssets: &planned.Assets, change.FieldServices: &planned.Services}
 	for _, m := range mutations {
-		switch {
-		case m.Field != change.FieldAssets:
+		switch set := sets[m.Field]; {
+		case set == nil:
 		case m.Op == record.OpAdd:
-			planned.Assets = append(planned.Assets, m.Value.AsRef())
+			*set = append(*set, m.Value.AsRef())
 		case m.Op == record.OpRemove:
-			planned.Assets = slices.DeleteFunc(planned.Assets, func(id record.ID) bool { return id == m.Value.AsRef() })
+			*set = slices.DeleteFunc(*set, func(id record.ID) bool { return id == m.Value.AsRef() })
 		}
 	}
 	windows := windowsInForce(d)

@@ -116,6 +116,12 @@ func AssessRisk(v *site.Services, state *record.State) RiskView {
 	model := &changeconfig.Rules(v.Config.Published().Configuration()).RiskModel
 	answers := change.ParseAnswers(state.Shown(change.FieldRiskAnswers))
 	values := v.Desk.DerivationInputOf(state)
+	isFinal := v.Desk.IsFinal(state)
+	if past := v.Desk.Records().WhenFinished(state); isFinal {
+		values.Lookup = func(id record.ID, field string) record.Value {
+			return cmp.Or(past.Get(id), &record.State{}).Shown(field)
+		}
+	}
 	facts := model.FactsOf(values.Value, values.Elements, values.Lookup, values.Created)
 	found := model.Assess(answers, facts)
 	view := RiskView{
@@ -132,7 +138,7 @@ func AssessRisk(v *site.Services, state *record.State) RiskView {
 		if answerIndex, given := answers[question.Key]; given {
 			entry.Answer = &answerIndex
 		}
-		if question.Key == change.QuestionHistory {
+		if question.Key == change.QuestionHistory && !isFinal {
 			past, by := worstTrackRecord(v, state)
 			if least, known := past.SuggestedAnswer(); known {
 				entry.Past = &RiskHistory{TrackRecordView(past), by, least}

@@ -16,7 +16,7 @@ func Extension() site.Extension {
 				TemplateField:   change.FieldProcedure,
 				ApprovalSummary: changeSummary,
 			},
-			meeting.Meeting: {HostsVotes: true},
+			meeting.Meeting: {HostsVotes: true, Result: discussedChanges},
 		},
 	}
 }

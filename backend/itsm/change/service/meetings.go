@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/approvals"
+	"holdfast/backend/engine/finishing"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -29,38 +30,56 @@ type AgendaItem struct {
 	Minutes  []string           `json:"minutes" doc:"the minutes on this change in this meeting"`
 }
 
-// agendaItems returns the changes on a CAB meeting's agenda, earliest start first: those that meeting.AgendaSection selects among the
+// agendaLines returns the changes on a CAB meeting's agenda with their sections: those that meeting.AgendaSection selects among the
 // linked ones and those awaiting approval, scheduled or in review.
-func agendaItems(r *site.ReadContext, cab *record.State) ([]AgendaItem, error) {
-	links, err := r.Desk.Links(cab)
-	if err != nil {
-		return nil, err
-	}
+func agendaLines(r *site.ReadContext, cab *record.State) (lines []finishing.Line) {
 	linked := map[record.ID]bool{}
 	for _, id := range r.Tables.For(change.Change).Matching(map[string][]string{
 		trait.FieldStatus: {change.Authorize, change.Scheduled, change.Review},
 	}) {
 		linked[id] = false
 	}
-	for _, edge := range links {
-		linked[edge.To] = true
+	for _, id := range r.Cache.LinkedAs("", cab.ID) {
+		linked[id] = true
+	}
+	for id, pinned := range linked {
+		if state := r.Cache.Get(id); state != nil && state.Kind == change.Change {
+			if part := meeting.AgendaSection(cab, meeting.TopicOf(state), pinned); part != "" {
+				lines = append(lines, finishing.Line{Record: id, Group: part})
+			}
+		}
+	}
+	return lines
+}
+
+// discussedChanges is the result of a meeting: the changes that were added to it or have minutes.
+func discussedChanges(_ context.Context, r *site.ReadContext, cab *record.State) (lines []finishing.Line, _ error) {
+	for _, state := range r.Cache.Linked(change.Change, cab) {
+		lines = append(lines, finishing.Line{Record: state.ID, Group: meeting.Discussed})
+	}
+	return lines, nil
+}
+
+// agendaItems returns the changes on a CAB meeting's agenda, earliest start first. A meeting that is over shows them as they were then.
+func agendaItems(ctx context.Context, r *site.ReadContext, cab *record.State) []AgendaItem {
+	lines, isFinal := r.FinalResult(ctx, cab)
+	if !isFinal {
+		lines = agendaLines(r, cab)
 	}
 	items := []AgendaItem{}
-	for id, pinned := range linked {
-		state := r.Cache.Get(id)
-		if state == nil || state.Kind != change.Change {
-			continue
-		}
-		part := meeting.AgendaSection(cab, meeting.TopicOf(state), pinned)
-		if part == "" {
-			continue
+	for _, line := range lines {
+		state, summary := r.Cache.Get(line.Record), r.RecordSummary(line.Record)
+		if isFinal {
+			state = r.AsItStood(line)
+			summary = r.PastSummary(state)
 		}
 		item := AgendaItem{
-			Part: part, Change: r.RecordSummary(id), ChangeSummary: *changeSummary(r, state),
-			ReviewBy: reviewDeadline(r.Services, state), Approval: r.ApprovalView(state), SpeakFor: []site.Ref{},
-			Minutes: meeting.Minutes(cab, id),
+			Part: line.Group, Change: summary, ChangeSummary: *changeSummary(r, state), ReviewBy: reviewDeadline(r.Services, state),
+			Approval: r.ApprovalView(state), SpeakFor: []site.Ref{}, Minutes: meeting.Minutes(cab, state.ID),
 		}
-		if part == meeting.ToDecide {
+		if isFinal {
+			item.Clashes = 0
+		} else if line.Group == meeting.ToDecide {
 			item.SpeakFor = r.Refs(approvals.RepresentedApprovers(r.Desk, state, cab.ID, r.Actor.Person))
 		}
 		items = append(items, item)
@@ -68,7 +87,7 @@ func agendaItems(r *site.ReadContext, cab *record.State) ([]AgendaItem, error) {
 	slices.SortFunc(items, func(a, b AgendaItem) int {
 		return cmp.Or(site.CompareDeadlines(a.Start, b.Start), cmp.Compare(a.Change.ID, b.Change.ID))
 	})
-	return items, nil
+	return items
 }
 
 // Agenda is the agenda of a meeting of the change advisory board (CAB).
@@ -81,16 +100,15 @@ type Agenda struct {
 }
 
 // GetAgenda returns a CAB meeting's agenda and attendees, and the user's role in it.
-func GetAgenda(_ context.Context, r *site.ReadContext, cab *record.State) (Agenda, error) {
+func GetAgenda(ctx context.Context, r *site.ReadContext, cab *record.State) (Agenda, error) {
 	chair := cab.Shown(meeting.FieldChair).AsRef()
 	present := meeting.Attendees(cab, chair)
 	agenda := Agenda{
 		Present: r.Refs(present), InSession: cab.Shown(trait.FieldStatus).AsText() == meeting.InSession,
 		Chairing: chair == r.Actor.Person, Attending: slices.Contains(present, r.Actor.Person),
 	}
-	var err error
-	agenda.Items, err = agendaItems(r, cab)
-	return agenda, err
+	agenda.Items = agendaItems(ctx, r, cab)
+	return agenda, r.Cache.Err()
 }
 
 // AddMinute links a change to a CAB meeting and appends a minute about it to the meeting's notes.

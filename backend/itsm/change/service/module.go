@@ -23,6 +23,8 @@ func Module() desk.Module {
 			change.Change: {
 				Required:  change.MissingFields,
 				Objection: changeObjection,
+				Complete:  withCancellationCode,
+				Cleared:   clearedByReopening,
 				Together:  []string{trait.FieldStart, trait.FieldEnd},
 				Timer:     &desk.Timer{States: []string{change.Scheduled}, Due: unscheduleWhenDue},
 				Approval: desk.ApprovalRules{
@@ -43,7 +45,8 @@ func Module() desk.Module {
 				),
 			},
 		},
-		Guards: []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},
+		Guards:  []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},
+		Effects: []desk.Effect{{Stage: desk.BeforeDerivedFields, Derive: deriveCancellationCode}},
 		Actions: map[string]desk.SystemAction{
 			actionUnschedule: {IsObsolete: isUnschedulingObsolete}, releaseCompletion.Action: releaseCompletion.SystemAction(),
 		},

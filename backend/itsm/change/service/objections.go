@@ -1,6 +1,7 @@
 package service
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -62,11 +63,15 @@ func startObjection(d *desk.Desk, planned *change.Planned) (required []string, w
 	return required, why
 }
 
-// releaseObjection returns why a release cannot enter the state to: it cannot be deployed before its changes are approved, nor be completed
-// or closed before they are completed. why is zero otherwise, and required is always nil.
-func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
+// releaseObjection returns why a release cannot enter the state to: it cannot be planned or deployed in a freeze or before its changes are
+// approved, nor be completed or closed before they are completed. why is zero otherwise, and required is always nil.
+func releaseObjection(d *desk.Desk, state *record.State, to string, value desk.FieldValues) (required []string, why i18n.Text) {
 	switch to {
+	case release.Approve:
+		why = releaseFreeze(d, state, change.ScheduleOf(state, value))
 	case release.Deploy:
+		now := &change.Planned{Start: d.Now(), End: d.Now().Add(time.Minute), Services: state.Refs(change.FieldServices)}
+		why = releaseFreeze(d, state, now)
 		if titles := changesOfRelease(d, state, change.IsBeforeApproval); titles != "" {
 			why = i18n.T(
 				"change.unapprovedInRelease", "These changes must be approved or removed from the release first: {{.changes}}.",
@@ -82,6 +87,24 @@ func releaseObjection(d *desk.Desk, state *record.State, to string, _ desk.Field
 		}
 	}
 	return nil, why
+}
+
+// releaseFreeze returns the refusal of a release whose time lies in a freeze of its services, or of what its changes affect. Only a
+// release of nothing but emergency changes is exempt.
+func releaseFreeze(d *desk.Desk, state *record.State, planned *change.Planned) i18n.Text {
+	members := slices.DeleteFunc(d.Records().OfKind(change.Change, state.Refs(release.FieldChanges)), func(member *record.State) bool {
+		return member.Text(trait.FieldStatus) == change.Cancelled
+	})
+	planned.Emergency = len(members) > 0
+	for _, member := range members {
+		planned.Assets = append(planned.Assets, member.Refs(change.FieldAssets)...)
+		planned.Services = append(planned.Services, member.Refs(change.FieldServices)...)
+		planned.Emergency = planned.Emergency && change.IsEmergency(member.Shown)
+	}
+	if label, overlap := change.BlockingBlackout(planned, windowsInForce(d)); overlap > 0 {
+		return change.BlackoutRefusal(label)
+	}
+	return i18n.Text{}
 }
 
 // isBeforeCompletion reports whether a change in a status has yet to be carried out.

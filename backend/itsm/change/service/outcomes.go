@@ -141,8 +141,8 @@ func worstTrackRecord(v *site.Services, state *record.State) (past change.TrackR
 			continue
 		}
 		ids := slices.DeleteFunc(changesReferencing(
-			v, same[1:], []string{change.Review, change.Closed}, same[0],
-		), func(id record.ID) bool { return id == state.ID })
+			v, same[1:], []string{change.Review, change.Closed, change.Cancelled}, same[0],
+		), func(id record.ID) bool { return id == state.ID || TrackRecord(v, []record.ID{id}).Done == 0 })
 		history := TrackRecord(v, ids[:min(len(ids), change.MaxHistory)])
 		if answer, known := history.SuggestedAnswer(); known && answer > worst {
 			past, by, worst = history, same[0], answer

@@ -3,6 +3,7 @@ package service
 import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/change"
 	"holdfast/backend/itsm/change/release"
 	"holdfast/backend/site"
@@ -29,7 +30,8 @@ type ReleaseNotesDraft struct {
 	Notes string `json:"notes" doc:"in Markdown; empty: the release contains nothing yet"`
 }
 
-// DraftReleaseNotes generates Markdown release notes from a release's changes and fixes. Nothing is saved.
+// DraftReleaseNotes generates Markdown release notes from a release's changes and fixes, without those that failed or were cancelled.
+// Nothing is saved.
 func DraftReleaseNotes(r *site.ReadContext, state *record.State, language string) ReleaseNotesDraft {
 	locale := i18n.For(language)
 	headings := release.Headings{
@@ -39,6 +41,9 @@ func DraftReleaseNotes(r *site.ReadContext, state *record.State, language string
 	}
 	var content release.Content
 	for _, included := range referencedRecords(r, state, release.FieldChanges) {
+		if !change.IsDelivered(included.Text(trait.FieldStatus), included.Text(change.FieldClosureCode)) {
+			continue
+		}
 		item := releaseItem(r.Services, included)
 		if included.Shown(change.FieldOutage).AsFlag() {
 			content.Outage = append(content.Outage, item)
@@ -47,7 +52,9 @@ func DraftReleaseNotes(r *site.ReadContext, state *record.State, language string
 		content.Changes = append(content.Changes, item)
 	}
 	for _, fix := range referencedRecords(r, state, release.FieldFixes) {
-		content.Fixes = append(content.Fixes, releaseItem(r.Services, fix))
+		if fix.Text(trait.FieldCancelReason) == "" {
+			content.Fixes = append(content.Fixes, releaseItem(r.Services, fix))
+		}
 	}
 	return ReleaseNotesDraft{Notes: release.DraftNotes(content, headings)}
 }

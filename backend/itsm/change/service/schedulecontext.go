@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -57,16 +58,16 @@ func PlannedRow(table *query.Table, row *query.Row) change.Planned {
 		ID: row.ID, Start: clock.TimeOrZero(table.Date(row, trait.FieldStart)), End: clock.TimeOrZero(table.Date(row, trait.FieldEnd)),
 		Emergency: slices.Contains(table.Values(row, change.FieldType), change.Emergency),
 	}
-	for _, key := range table.Values(row, change.FieldAssets) {
-		if id, err := uuid.Parse(key); err == nil {
-			planned.Assets = append(planned.Assets, id)
+	refs := func(field string) (ids []record.ID) {
+		for _, key := range table.Values(row, field) {
+			if id, err := uuid.Parse(key); err == nil {
+				ids = append(ids, id)
+			}
 		}
+		return ids
 	}
-	for _, key := range table.Values(row, change.FieldImplementer) {
-		if id, err := uuid.Parse(key); err == nil {
-			planned.Implementer = id
-		}
-	}
+	planned.Assets, planned.Services = refs(change.FieldAssets), refs(change.FieldServices)
+	planned.Implementer = cmp.Or(refs(change.FieldImplementer)...)
 	return planned
 }
 
@@ -86,21 +87,12 @@ func relatedItems(tables *query.Tables, item record.ID) []record.ID {
 	return all
 }
 
-// periodAppliesTo reports whether a maintenance window or blackout applies to an asset: by its class, its name, or a service that
-// depends on it.
+// periodAppliesTo reports whether a maintenance window or blackout applies to an asset or a service: by its class, its name, or a service
+// that depends on it.
 func periodAppliesTo(d *desk.Desk, tables *query.Tables, period *change.Period, id record.ID) bool {
-	table := tables.For(asset.Asset)
-	row, listed := table.Row(id)
-	if !listed {
-		return false
-	}
-	for _, class := range table.Values(&row, asset.FieldClass) {
-		if slices.Contains(period.Classes, class) {
-			return true
-		}
-	}
-	records := d.Records()
-	if len(period.Assets) > 0 && d.Refers(records.Get(id), period.File, period.Assets...) {
+	table, records := tables.For(asset.Asset), d.Records()
+	if row, isAsset := table.Row(id); isAsset && (slices.Contains(period.Classes, cmp.Or(table.Values(&row, asset.FieldClass)...)) ||
+		len(period.Assets) > 0 && d.Refers(records.Get(id), period.File, period.Assets...)) {
 		return true
 	}
 	if len(period.Services) == 0 {

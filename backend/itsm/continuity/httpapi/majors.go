@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -86,6 +87,15 @@ func getMajor(_ context.Context, r *site.ReadContext, state *record.State) (Majo
 	slices.SortStableFunc(view.Updates, func(a, b MajorUpdate) int { return a.At.Compare(b.At) })
 	reports, err := continuityservice.MajorTickets(r.Desk, state)
 	view.Reports = r.RecordSummaries(reports)
+	if past := r.WhenFinished(state); r.Desk.IsFinal(state) {
+		view.Reports, view.DefaultHeading = []site.RecordSummary{}, ""
+		for _, report := range reports {
+			if then := past.Cache.Get(report.ID); then != nil {
+				view.Reports = append(view.Reports, r.PastSummary(then))
+			}
+		}
+		view.Incident = r.PastSummary(cmp.Or(past.Cache.Get(incident), &record.State{ID: incident}))
+	}
 	return view, err
 }
 

@@ -65,7 +65,7 @@ func Kinds() []record.Kind {
 			},
 			{Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		},
-	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked)}
+	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked, trait.Finishable)}
 }
 
 // Workflows returns the workflow of a major incident.

@@ -15,7 +15,7 @@ import (
 )
 
 func TestMajorIncidentFromProposalToReview(t *testing.T) {
-	p := apptest.New(t, apptest.Frozen())
+	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 11, 0, 0, 0, 0, time.UTC)))
 	p.PublishFile(t, "continuity/major-incidents.yaml", "parts: 2\ncontinuity_classes: [critical]\n")
 	p.Publish(t)
 	me, service := p.Actor().Person, p.Create(t, "service", apptest.Fields{"title": "Mail", "continuity_class": "critical"})
@@ -66,7 +66,7 @@ func TestMajorIncidentFromProposalToReview(t *testing.T) {
 		t.Errorf("%+v", view)
 	}
 	if board := apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 ||
-		*board.Services[0].Availability != 99.861 {
+		*board.Services[0].Availability != 99.587 { // one of the 242 hours since the start of its first month
 		t.Errorf("%+v", board)
 	}
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "reviewed", "with": apptest.Fields{"result": "The disk was full"}})
@@ -96,5 +96,28 @@ func TestAnOutageThatWasDeclaredTwiceEndsWithTheRemainingMajorIncident(t *testin
 	apptest.Post[any](t, p, "/majors/"+majors[0]+"/updates", apptest.Fields{"text": "It works", "public": true})
 	if board := apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status"); len(board.Current) > 0 {
 		t.Errorf("the status page still shows %+v", board.Current)
+	}
+}
+
+func TestReopeningAMajorIncidentResumesItsOutage(t *testing.T) {
+	for pause, down := range map[time.Duration]int{10 * time.Minute: 100, 5 * time.Hour: 90} {
+		p := apptest.New(t, apptest.FrozenAt(apptest.OfficeStart))
+		me, incident := p.Actor().Person, p.CreateIncident(t, apptest.Fields{"service": p.CreateLiveService(t, "Mail")})
+		roles := apptest.Fields{"major_lead": me, "major_technical": me, "major_communication": me, "major_scribe": me}
+		id := apptest.Post[site.RecordView](t, p, "/tickets/"+incident+"/major", nil).ID
+		p.Edit(t, id, apptest.Fields{"op": "transition", "to": "active", "with": roles})
+		apptest.Post[any](t, p, "/majors/"+id+"/updates", apptest.Fields{"text": "We are at it", "public": true, "heading": "No mail"})
+		p.Clock.Advance(time.Hour)
+		p.Transition(t, id, "resolved")
+		apptest.Post[any](t, p, "/majors/"+id+"/updates", apptest.Fields{"text": "It works", "public": true})
+		p.Settle(t)
+		p.Clock.Advance(pause)
+		p.Transition(t, id, "active")
+		p.Settle(t)
+		p.Clock.Advance(30 * time.Minute)
+		if board := apptest.Get[continuityservice.StatusBoard](t, p, "/continuity/status"); len(board.Current) != 1 ||
+			int(board.Services[0].Down) != down {
+			t.Errorf("after a pause of %v: %+v", pause, board)
+		}
 	}
 }

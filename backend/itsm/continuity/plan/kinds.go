@@ -152,7 +152,7 @@ func Kinds() []record.Kind {
 					Searchable: true,
 				},
 			}),
-		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked),
+		}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked, trait.Finishable),
 	}
 }
 

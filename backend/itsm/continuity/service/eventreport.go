@@ -33,6 +33,7 @@ func EventPDF(ctx context.Context, r *site.ReadContext, id string, localizer sit
 	if err != nil {
 		return "", nil, err
 	}
+	r = r.WhenFinished(plan.LeadingRecord(event.Records))
 	view, first := buildEventView(r, event), event.Records[0]
 	view.Timeline, view.Drill = eventTimeline(r, event), eventDrill(r, event)
 	title, occasion := first.Shown(trait.FieldTitle).AsText(), i18n.T("continuity.exerciseReport", "Exercise report")

@@ -79,7 +79,7 @@ func EventCreation(
 	return event, nil
 }
 
-// addTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is
+// addTimelineEntry adds an entry to the timeline of an event. That also works until the event is closed, because work done on paper is
 // entered late. An entry whose id exists changes nothing. It fails with fault.Invalid or fault.Forbidden.
 func addTimelineEntry(
 	ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, entry plan.TimelineEntry, now time.Time,
@@ -101,8 +101,8 @@ func addTimelineEntry(
 // cascadeEvent returns the edits that give the other records of an event the same corrected times, and the same new state if they had the
 // same state before. Closing also copies the outcome text to those that have none. A cancellation is not passed on, because cancelling a
 // duplicate must not cancel the event that it duplicates.
-func cascadeEvent(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) (drafts []record.Draft, err error) {
-	edited := desk.ValuesSetBy(mutations)[state.ID]
+func cascadeEvent(d *desk.Desk, actor desk.Actor, state *record.State, edit *desk.Intent) (drafts []record.Draft, err error) {
+	edited := desk.ValuesSetBy(edit.Mutations)[state.ID]
 	if len(edited) == 0 {
 		return nil, nil
 	}
@@ -110,7 +110,7 @@ func cascadeEvent(d *desk.Desk, actor desk.Actor, state *record.State, mutations
 	for _, other := range plan.RecordsOf(records, state) {
 		var shared []record.Mutation
 		for _, field := range []string{trait.FieldStart, plan.FieldLastBackup} {
-			if value, isEdited := edited[field]; isEdited && !value.Equal(other.Shown(field)) {
+			if value, isEdited := edited[field]; isEdited && !value.Equal(other.Shown(field)) && !d.IsFinal(other) {
 				shared = append(shared, other.SetMutation(field, value))
 			}
 		}
@@ -120,7 +120,7 @@ func cascadeEvent(d *desk.Desk, actor desk.Actor, state *record.State, mutations
 				result := cmp.Or(edited[plan.FieldResult].AsText(), state.Shown(plan.FieldResult).AsText())
 				step.With = []record.Pair{{Field: plan.FieldResult, Value: record.Text(result)}}
 			}
-			shared = append(shared, step)
+			shared = append(shared, withReopenReason(step, edited))
 		}
 		if other.ID == state.ID || len(shared) == 0 {
 			continue

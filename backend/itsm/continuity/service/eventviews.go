@@ -123,6 +123,7 @@ func GetEvent(ctx context.Context, r *site.ReadContext, id string) (EventView, e
 	if err != nil {
 		return EventView{}, err
 	}
+	r = r.WhenFinished(plan.LeadingRecord(event.Records))
 	view := buildEventView(r, event)
 	view.Drill = eventDrill(r, event)
 	view.RecoverySchedule, view.Timeline = withRenderedInstructions(

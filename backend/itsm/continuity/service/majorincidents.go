@@ -38,13 +38,11 @@ func majorRecords(d *desk.Desk, state *record.State) ([]*record.State, error) {
 }
 
 // cascadeMajorStatus returns the edits of other records that follow from a major incident's change of status.
-func cascadeMajorStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
-	flag, err := cascadeMajorFlag(d, actor, state, mutations)
-	if err != nil {
-		return nil, err
-	}
-	shared, err := cascadeToPrimary(d, actor, state, mutations)
-	return append(flag, shared...), err
+func cascadeMajorStatus(d *desk.Desk, actor desk.Actor, state *record.State, edit *desk.Intent) ([]record.Draft, error) {
+	flag, flagErr := cascadeMajorFlag(d, actor, state, edit.Mutations)
+	shared, sharedErr := cascadeToPrimary(d, actor, state, edit.Mutations)
+	resumed, err := resumeOutages(d, actor, state, edit)
+	return slices.Concat(flag, shared, resumed), cmp.Or(flagErr, sharedErr, err)
 }
 
 func isRejected(state *record.State) bool { return state.Text(trait.FieldStatus) == major.Rejected }

@@ -27,10 +27,10 @@ func Module() desk.Module {
 			},
 			plan.KindEvent: {
 				Cascade: cascadeEvent, Family: eventRecords, Permission: eventPermission, Objection: eventObjection,
-				Complete: exerciseValidation.Mark, PreviewTransition: warnOfShortfall,
+				Complete: exerciseValidation.Mark, PreviewTransition: warnOfShortfall, NotFinalIn: []string{plan.Cancelled},
 			},
 			outage.Kind: {IsDone: outage.HasEnd},
-			major.Kind:  {Cascade: cascadeMajorStatus, Family: majorRecords},
+			major.Kind:  {Cascade: cascadeMajorStatus, Family: majorRecords, NotFinalIn: []string{major.Rejected}},
 		},
 		Fields:  desk.FieldRules{Personal: []string{plan.FieldDrill}},
 		Guards:  []desk.Guard{{Stage: desk.AuthorsDevice, Check: refuseCycles}, {Stage: desk.ProtectedFacts, Check: guardDrill}},

@@ -76,28 +76,14 @@ func GetServiceStatus(_ context.Context, r *site.ReadContext, in *StatusInput) (
 func BuildStatusBoard(r *site.ReadContext, days int) *StatusBoard {
 	board := &StatusBoard{At: r.AsOf, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
 	from := r.AsOf.AddDate(0, 0, -days)
-	known := knownOutages(r, from)
-	board.fill(r, consolidated(r, known))
-	board.Services = serviceStatuses(r, from, outagesByService(known))
+	board.fill(r, consolidated(r, knownOutages(r, from)))
+	board.Services = serviceStatuses(r, from)
 	return board
 }
 
-// FillOutages adds to board the outages that had not ended by from, without merging them, and returns them by affected service.
-func FillOutages(r *site.ReadContext, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
-	known := knownOutages(r, from)
-	board.fill(r, known)
-	return outagesByService(known)
-}
-
-// outagesByService returns the outages of each affected service.
-func outagesByService(all []knownOutage) map[record.ID][]outage.Outage {
-	outages := map[record.ID][]outage.Outage{}
-	for _, known := range all {
-		for _, service := range known.Services {
-			outages[service] = append(outages[service], known.Outage)
-		}
-	}
-	return outages
+// FillOutages adds to board the outages that had not ended by from, without merging them.
+func FillOutages(r *site.ReadContext, board *StatusBoard, from time.Time) {
+	board.fill(r, knownOutages(r, from))
 }
 
 // fill adds each outage to the status board's current, planned or past list, and sorts the past ones newest first and the others oldest
@@ -168,23 +154,22 @@ func IsLive(r *site.ReadContext, service record.ID) bool {
 
 // serviceStatuses returns the current status and the availability since from of each service that is live or has outages, except
 // retired ones. Degraded services come first, then the order is by name.
-func serviceStatuses(r *site.ReadContext, from time.Time, outages map[record.ID][]outage.Outage) []ServiceStatus {
+func serviceStatuses(r *site.ReadContext, from time.Time) []ServiceStatus {
 	services := ServicesInUse(r)
+	histories := HistoriesOf(r, services, from, r.Zone())
 	slices.SortStableFunc(services, func(a, b *record.State) int {
 		return r.CompareNames(a.Shown(trait.FieldTitle).AsText(), b.Shown(trait.FieldTitle).AsText())
 	})
 	degraded, healthy := []ServiceStatus{}, []ServiceStatus{}
 	for _, service := range services {
-		serviceOutages := outages[service.ID]
-		if len(serviceOutages) == 0 && !IsLive(r, service.ID) {
+		history, isMeasured := histories[service.ID]
+		if !isMeasured {
 			continue
 		}
-		a := outage.ComputeAvailability(
-			r.Config.Published().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, serviceOutages,
-		)
+		a := history.Availability(from, r.AsOf)
 		mttr, mtbf := a.MeanTimes()
 		status := ServiceStatus{
-			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(serviceOutages, r.AsOf), extentOperational),
+			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(history.outages, r.AsOf), extentOperational),
 			Down: plan.Minutes(a.Down), Failures: a.Failures, MTTR: plan.Minutes(mttr), MTBF: plan.Minutes(mtbf),
 		}
 		if share, agreed := a.MilliPercent(); agreed {

@@ -33,7 +33,15 @@ func cascadeToPrimary(d *desk.Desk, actor desk.Actor, state *record.State, mutat
 		return nil, records.Err()
 	}
 	step := sharedStep(primary.State, to, cmp.Or(edited[major.FieldResult].AsText(), state.Text(major.FieldResult)))
-	return d.EditDrafts(actor, desk.Intent{Record: primary.ID, Mutations: []record.Mutation{step}})
+	return d.EditDrafts(actor, desk.Intent{Record: primary.ID, Mutations: []record.Mutation{withReopenReason(step, edited)}})
+}
+
+// withReopenReason passes the reason for reopening one record of an outage on to the transition of another.
+func withReopenReason(step record.Mutation, edited map[string]record.Value) record.Mutation {
+	if reason := edited[trait.FieldReopenReason]; len(reason) > 0 {
+		step.With = append(step.With, record.Pair{Field: trait.FieldReopenReason, Value: reason})
+	}
+	return step
 }
 
 // sharedStep returns the transition by which a major incident or an event follows another, with the other's outcome if it has none.

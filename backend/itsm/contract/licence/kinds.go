@@ -47,7 +47,7 @@ func Kinds() []record.Kind {
 				Name: FieldProgram, Label: "Software product", Rule: register, Type: record.TypeText, Required: true, Filter: true,
 				Searchable: true,
 			},
-			{Name: FieldSeats, Label: "Seats", Rule: register, Type: record.TypeInteger, Required: true},
+			{Name: FieldSeats, Label: "Seats", Rule: register, Type: record.TypeInteger, Required: true, Max: maxSeats},
 			{Name: FieldMetric, Label: "Licence metric", Rule: register, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: PerDevice, Label: "Device", Hint: "Each device with an installation"},
 				{Key: PerPerson, Label: "Person", Hint: "Each person, on any number of devices"},

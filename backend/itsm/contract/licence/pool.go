@@ -15,6 +15,9 @@ func MetricOf(state *record.State) string {
 	return cmp.Or(state.Shown(FieldMetric).AsText(), PerDevice)
 }
 
+// HasMetric reports whether somebody has chosen a licence's metric.
+func HasMetric(state *record.State) bool { return len(state.Shown(FieldMetric)) > 0 }
+
 // PoolKey returns a key that is equal for licences that are counted together: those for the same program and metric.
 func PoolKey(state *record.State) string {
 	return MetricOf(state) + " " + strings.ToLower(strings.TrimSpace(state.Shown(FieldProgram).AsText()))

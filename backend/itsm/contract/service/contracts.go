@@ -27,6 +27,7 @@ type TermsView struct {
 	NoticeUntil string               `json:"noticeUntil" doc:"the last day on which notice can be given"`
 	SendBy      string               `json:"sendBy" doc:"the last working day before the notice deadline"`
 	DaysLeft    int                  `json:"daysLeft" doc:"days until the notice deadline; negative if it has passed"`
+	Decision    string               `json:"decision" enum:"open,passed,decided" doc:"decided: notice was given, or a renewal is approved"`
 	RenewsUntil string               `json:"goesOnUntil,omitempty" doc:"the end of the next term if no notice is given; absent if it does not renew automatically"`
 	NoticeGiven string               `json:"noticeGiven,omitempty"`
 	Yearly      int64                `json:"yearly" doc:"the annual cost in minor currency units"`
@@ -57,6 +58,14 @@ func buildTermsView(v *site.Services, state *record.State, today sla.Date, zone 
 	}
 	if !notice.IsZero() {
 		view.SendBy, view.DaysLeft = site.FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
+	}
+	switch {
+	case replaced || view.NoticeGiven != "":
+		view.Decision = "decided"
+	case view.DaysLeft < 0:
+		view.Decision = "passed"
+	default:
+		view.Decision = "open"
 	}
 	if contract.Renews(state.Shown, zone, replaced) {
 		view.RenewsUntil = site.FormatDate(terms.Renewed().End)

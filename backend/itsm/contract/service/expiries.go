@@ -27,7 +27,8 @@ type Expiry struct {
 	On          string             `json:"on" doc:"its last day"`
 	NoticeUntil string             `json:"noticeUntil,omitempty" doc:"for a contract: the notice deadline"`
 	AutoRenews  bool               `json:"goesOn,omitempty" doc:"for a contract: it renews automatically without notice"`
-	DaysLeft    int                `json:"daysLeft" doc:"days until a decision is due; negative if that has passed"`
+	DaysLeft    int                `json:"daysLeft" doc:"days until a decision is due, or else until the last day; negative if that has passed"`
+	Decision    string             `json:"decision,omitempty" enum:"open,passed,decided" doc:"for a contract: as in its terms"`
 	Cost        int64              `json:"cost" doc:"the annual cost of a contract, otherwise the price, in minor currency units"`
 	Currency    string             `json:"currency" doc:"the currency of the cost"`
 	Owner       *site.Ref          `json:"owner"`
@@ -155,7 +156,7 @@ func expiryView(v *site.Services, state *record.State, expiryType, dateField str
 		}
 		terms := buildTermsView(v, state, today, zone)
 		expiry.On, expiry.NoticeUntil, expiry.AutoRenews, expiry.Cost = terms.End, terms.NoticeUntil, terms.RenewsUntil != "", terms.Yearly
-		if terms.NoticeGiven != "" || terms.DaysLeft < 0 { // only the end of the term remains
+		if expiry.Decision = terms.Decision; terms.Decision != "open" { // only the end of the term remains
 			end, _ := sla.ParseDate(terms.End) // FormatDate produced it, so it parses
 			expiry.DaysLeft = today.DaysUntil(end)
 		} else {

@@ -135,11 +135,16 @@ func licenceUses(v *site.Services, program, metric string, pool []*record.State)
 	for i := range installed {
 		uses[i] = installed[i].LicenceUse
 	}
+	// Without a metric, whoever is named needs a seat too, unless one of their devices has one.
+	for _, named := range usesByPerson(v, nil, slices.DeleteFunc(slices.Clone(pool), licence.HasMetric)) {
+		if !slices.ContainsFunc(installed, func(i installation) bool { return i.Person != nil && i.Person.ID == named.Person.ID }) {
+			uses = append(uses, named)
+		}
+	}
 	return uses, nil
 }
 
-// withAssignedDevices adds the assets that hold a seat of a licence in the pool but report no installation. Such a seat belongs to the
-// asset, whoever uses it.
+// withAssignedDevices adds the assets that hold a seat of a licence in the pool but report no installation.
 func withAssignedDevices(v *site.Services, installed []installation, pool []*record.State) ([]installation, error) {
 	listed := map[string]bool{}
 	for _, install := range installed {
@@ -156,7 +161,7 @@ func withAssignedDevices(v *site.Services, installed []installation, pool []*rec
 			}
 			listed[id.String()] = true
 			installed = append(installed, installation{
-				LicenceUse: LicenceUse{Device: v.Ref(id), Seats: 1},
+				LicenceUse: LicenceUse{Device: v.Ref(id), Person: v.Ref(device.Ref(asset.FieldUser)), Seats: 1},
 				processors: int(device.Shown(fieldProcessors).AsInteger()), cores: int(device.Shown(fieldCores).AsInteger()),
 			})
 		}

@@ -56,13 +56,14 @@ func ListBudgets(ctx context.Context, r *site.ReadContext, in *BudgetsInput, loc
 	for _, b := range budgets {
 		period := localizer.Period(metrics.Period{From: b.From.Midnight(localizer.Location), To: b.End().Midnight(localizer.Location)})
 		own, months := ledger.in(r.Currencies().Resolve(b.Currency)), finance.Period{From: b.From, To: b.End()}
+		entries, gaps := own.EntriesAsPaid(months)
 		line := BudgetLine{
 			Budget: *r.Ref(b.ID), Service: r.Ref(b.Service), From: b.From.String(), To: b.End().String(), Period: period,
-			Spending: b.SpendingOn(sla.DateOf(on), own.Entries(months)),
+			Spending: b.SpendingOn(sla.DateOf(on), own.Currency, entries),
 		}
 		if own.Currency != list.Currency {
 			line.Currency = own.Currency
-			if gaps := own.Unconverted(months); len(gaps) > 0 {
+			if len(gaps) > 0 {
 				list.Notes = append(list.Notes, localizer.Text(i18n.T(
 					"finance.missingBudgetRate",
 					"Not included in the budget “{{.budget}}”: costs that cannot be converted to {{.currency}}. Add an exchange rate that is valid from {{.date}}.",

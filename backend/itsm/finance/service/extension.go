@@ -10,9 +10,10 @@ func Extension() site.Extension {
 	return site.Extension{
 		CurrencyWorth: currencyWorth,
 		Kinds: map[string]site.Presenter{
-			finance.KindClose:     {HiddenFromActivity: true, CreatedByArea: true},
-			finance.KindStatement: {HiddenFromActivity: true, CreatedByArea: true},
-			finance.KindRate:      {Validate: validateRate},
+			finance.KindClose:      {HiddenFromActivity: true, CreatedByArea: true},
+			finance.KindStatement:  {HiddenFromActivity: true, CreatedByArea: true},
+			finance.KindLabourRate: {Validate: validateLabourRate},
+			finance.KindRate:       {Validate: validateRate},
 		},
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/service/metrics"
@@ -127,9 +128,7 @@ func ReopenMonth(ctx context.Context, r *site.ReadContext, monthText, reason str
 			MonthLabel(month),
 		))
 	case reason == "":
-		return MonthEvent{}, fault.New(
-			fault.Invalid, op, i18n.T("finance.reasonRequired", "Enter the reason for reopening the month."),
-		)
+		return MonthEvent{}, fault.New(fault.Invalid, op, desk.ReopenReasonMessage)
 	}
 	event, err := nextEvent(r, journal, month)
 	if event.Reopens = true; err == nil {

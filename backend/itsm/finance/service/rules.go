@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
@@ -12,6 +13,7 @@ import (
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 )
 
@@ -45,7 +47,32 @@ func validateRate(_ context.Context, r *site.ReadContext, edit site.EnteredValue
 			"finance.rateOfBase", "{{.currency}} is the base currency of this exchange rate. Enter another currency.", "currency", base,
 		))
 	}
-	return nil
+	return refuseSecondRate(r, edit, func(other *record.State) bool {
+		return money.Code(other.Text(finance.FieldCurrency)) == money.Code(edit.Result.Text(finance.FieldCurrency)) &&
+			r.Currencies().Resolve(other.Text(finance.FieldBaseCurrency)) == base
+	})
+}
+
+func validateLabourRate(_ context.Context, r *site.ReadContext, edit site.EnteredValues) error {
+	return refuseSecondRate(r, edit, func(*record.State) bool { return true })
+}
+
+// refuseSecondRate refuses a rate that begins on the same day as another one for the same thing, because only one of them could apply.
+func refuseSecondRate(r *site.ReadContext, edit site.EnteredValues, isRival func(*record.State) bool) error {
+	if !slices.ContainsFunc([]string{finance.FieldFrom, finance.FieldCurrency, finance.FieldBaseCurrency}, func(field string) bool {
+		return len(edit.Added.Shown(field)) > 0
+	}) {
+		return nil
+	}
+	day := sla.FieldDate(edit.Result, finance.FieldFrom, r.Zone())
+	if slices.ContainsFunc(r.Cache.Find(edit.Result.Kind, nil), func(other *record.State) bool {
+		return other.ID != edit.Result.ID && sla.FieldDate(other, finance.FieldFrom, r.Zone()) == day && isRival(other)
+	}) {
+		return fault.New(fault.Invalid, "finance.validateRate", i18n.T(
+			"finance.secondRate", "There is already such a rate from {{.day}}. Correct that one, or choose another day.", "day", day.String(),
+		))
+	}
+	return r.Cache.Err()
 }
 
 // archivalFacts returns, for each kind with billing inputs, the function that records when such a record was archived, because it still

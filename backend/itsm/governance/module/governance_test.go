@@ -269,3 +269,27 @@ func TestRiskIsProposedAfterThirdOccurrence(t *testing.T) {
 		"The supplier missed 3 of 3",
 	)
 }
+
+func TestAClosedAccessReviewTakesNoAnswer(t *testing.T) {
+	p, ben, _ := apptest.NewOffice(t)
+	right := p.Create(t, "access_right", apptest.Fields{"title": "Enter", "owner": ben.Actor().Person})
+	access := p.Create(
+		t, "access", apptest.Fields{"access_holder": p.Create(t, "person", apptest.Fields{"title": "Eva"}), "of_right": right},
+	)
+	ben.WaitForText(t, "/approvals", access)
+	apptest.Post[any](t, ben, "/records/"+access+"/vote", apptest.Fields{"approve": true})
+	p.WaitForText(t, "/records?kind=task", "Grant: Enter")
+	apptest.Post[any](t, p, "/records/"+access+"/changes", apptest.TransitionBody("granted", apptest.Fields{"grant_proof": "Group ERP"}))
+	p.Settle(t)
+	review := p.Create(
+		t, "access_review", apptest.Fields{"title": "Autumn", "due_on": p.Clock.Day(1), "owner": p.Actor().Person}, "under_way",
+	)
+	path := "/access-reviews/" + review
+	ben.WaitForText(t, path, access)
+	apptest.Post[any](t, ben, path+"/answers", apptest.Fields{"access": access, "answer": "take_away"})
+	ben.WaitCommitted(t)
+	p.Transition(t, review, "closed")
+	ben.WaitForStatus(t, review, "closed")
+	ben.AssertRefused(t, path+"/answers", apptest.Fields{"access": access, "answer": "keep"}, "is finished")
+	apptest.AssertContains(t, p.Body(t, path), `"answer":"take_away"`)
+}

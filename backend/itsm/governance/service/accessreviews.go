@@ -7,6 +7,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/finishing"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
@@ -27,18 +28,34 @@ type ReviewLine struct {
 	Note     string             `json:"note"`
 }
 
-// GetAccessReview returns the grants of a review campaign with their reviewers and latest answers. Those assigned to the user come
-// first.
-func GetAccessReview(_ context.Context, r *site.ReadContext, campaign *record.State) (AccessReview, error) {
-	mine, others := []ReviewLine{}, []ReviewLine{}
+// reviewLines returns the grants of a review campaign, each with the reviewer who is asked.
+func reviewLines(_ context.Context, r *site.ReadContext, campaign *record.State) (lines []finishing.Line, _ error) {
 	for _, state := range r.Cache.Referring(governance.KindGrant, governance.FieldCampaigns, campaign.ID) {
-		grant := GrantOf(r.Cache, state)
-		answer, reviewers := grant.LatestAnswer(campaign.ID), grant.Reviewers(campaign.ID)
-		asked := cmp.Or(reviewers...)
+		lines = append(lines, finishing.Line{Record: state.ID, By: []record.ID{cmp.Or(GrantOf(r.Cache, state).Reviewers(campaign.ID)...)}})
+	}
+	return lines, nil
+}
+
+// GetAccessReview returns the grants of a review campaign with their reviewers and latest answers. Those assigned to the user come
+// first. A closed review leaves out the grants' statuses, which go on changing.
+func GetAccessReview(ctx context.Context, r *site.ReadContext, campaign *record.State) (AccessReview, error) {
+	lines, isStored := r.FinalResult(ctx, campaign)
+	if !isStored {
+		lines, _ = reviewLines(ctx, r, campaign)
+	}
+	mine, others := []ReviewLine{}, []ReviewLine{}
+	for _, listed := range lines {
+		grant, asked := GrantOf(r.Cache, cmp.Or(r.Cache.Get(listed.Record), &record.State{})), cmp.Or(listed.By...)
+		answer := grant.LatestAnswer(campaign.ID)
 		line := ReviewLine{
-			Record: r.RecordSummary(state.ID), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Decision,
+			Record: r.RecordSummary(listed.Record), Reviewer: r.Ref(cmp.Or(answer.Author, asked)).TitleOrEmpty(), Answer: answer.Decision,
 			Note: answer.Note,
-			May:  slices.Contains(reviewers, r.Actor.Person) && state.Text(trait.FieldStatus) != governance.Revoked,
+			May: !r.Desk.IsFinal(campaign) && slices.Contains(grant.Reviewers(campaign.ID), r.Actor.Person) &&
+				grant.Text(trait.FieldStatus) != governance.Revoked,
+		}
+		if isStored {
+			line.Record = r.PastSummary(r.AsItStood(listed))
+			line.Record.Status, line.Record.StatusLabel, line.Record.StatusPhase = "", "", ""
 		}
 		if asked == r.Actor.Person {
 			mine = append(mine, line)

@@ -5,14 +5,17 @@ import (
 	"context"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/google/uuid"
 
+	"holdfast/backend/core/clock"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk/approvals"
 	"holdfast/backend/engine/attachment"
 	"holdfast/backend/engine/audit"
+	"holdfast/backend/engine/finishing"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	continuityservice "holdfast/backend/itsm/continuity/service"
@@ -29,6 +32,7 @@ type DossierBuilder struct {
 	audit.Dossier
 	Shown map[record.ID]bool // the records that AddRecord has added
 	bytes int64              // total size of the enclosed files
+	until clock.Stamp        // if not zero, AddRecord leaves out the later history
 	Err   error
 }
 
@@ -120,7 +124,7 @@ func (b *DossierBuilder) AddRecord(ctx context.Context, state *record.State, fac
 	rows, err := b.Store.History(ctx, state.ID)
 	b.Err = cmp.Or(b.Err, err)
 	for _, row := range rows {
-		if field, known := kind.Field(row.Field); known && row.Field != trait.FieldPhases {
+		if field, known := kind.Field(row.Field); known && !field.Hidden && row.Field != trait.FieldPhases && !b.isLater(state, &row) {
 			sheet.Steps = append(sheet.Steps, audit.Step{
 				Entry: row.Commit, At: b.Localizer.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"),
 				Result: row.Result,
@@ -132,6 +136,12 @@ func (b *DossierBuilder) AddRecord(ctx context.Context, state *record.State, fac
 		}
 	}
 	b.Add(sheet)
+}
+
+// isLater reports whether a row of a record's history is from after until. An entry may be backdated, like the breach of a changed SLA.
+func (b *DossierBuilder) isLater(state *record.State, row *record.Change) bool {
+	isBackdated := func(item record.Item) bool { return item.Edit == row.Edit && item.At > b.until }
+	return b.until != 0 && (row.At > b.until || slices.ContainsFunc(state.Fields[row.Field].Items, isBackdated))
 }
 
 // passageText formats a field value or list entry as plain text, with localised dates and times.
@@ -174,7 +184,8 @@ func readAttachment(r *site.ReadContext, file attachment.File, bytesMax int64) [
 }
 
 // AuditPack returns a signed HTML page with an audit's plan, controls, evidence, samples and findings. The page embeds the committed
-// history of those records for verification. Its readers are outside the teams, so it has restricted records only on request.
+// history of those records for verification. A closed audit's samples are shown as they stood then. Its readers are outside the teams, so
+// it has restricted records only on request.
 func AuditPack(
 	ctx context.Context, r *site.ReadContext, history operations.Audit, id string, restricted bool, localizer site.Localizer,
 ) ([]byte, error) {
@@ -204,6 +215,10 @@ func AuditPack(
 	b.AddChapter(localizer.Text(i18n.T("governance.packPlan", "Plan and scope")))
 	b.AddRecord(ctx, state)
 	b.AddControls(ctx, state)
+	past := r.Cache.WhenFinished(state)
+	if r.Desk.IsFinal(state) {
+		b.until = finishing.FinishedAt(state)
+	}
 	for _, sample := range drawSamples(ctx, r, state, b.Localizer) {
 		drawn := localizer.Text(i18n.T(
 			"governance.packDrawn", "{{.drawn}} of {{.population}}: those with the lowest SHA-256 of “{{.seed}}:NUMBER”.", "drawn",
@@ -219,9 +234,10 @@ func AuditPack(
 			}},
 		})
 		for _, summary := range sample.Records {
-			b.AddRecord(ctx, r.Cache.Get(uuid.MustParse(summary.ID)))
+			b.AddRecord(ctx, past.Get(uuid.MustParse(summary.ID)))
 		}
 	}
+	b.until = 0 // corrective actions go on after the audit
 	b.AddChapter(localizer.Text(i18n.T("governance.packFindings", "Findings and corrective actions")))
 	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
 		for _, related := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {

@@ -20,6 +20,8 @@ func Extension() site.Extension {
 		Kinds: map[string]site.Presenter{
 			governance.KindBreach:         {ComputedFields: []string{governance.FieldReportBy}},
 			governance.KindControl:        {ComputedFields: []string{governance.FieldRecordedResult}, Validate: validateControl},
+			governance.KindCampaign:       {Result: reviewLines},
+			governance.KindAudit:          {Result: populations},
 			governance.KindSoA:            statement,
 			governance.KindSoAEntry:       statement,
 			governance.KindPrivacyRequest: {ComputedFields: RequestScope, CreatedByArea: true},

@@ -6,6 +6,7 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/governance"
 )
 
@@ -15,9 +16,15 @@ func Module() desk.Module {
 		Kinds:     governance.Kinds(),
 		Workflows: governance.Workflows(),
 		Rules: map[string]desk.KindRules{
-			governance.KindRisk:     {Objection: riskObjection, Protects: desk.FactAttestations},
-			governance.KindAudit:    {Objection: recordObjection, Starts: map[string]string{governance.Planned: governance.UnderWay}},
-			governance.KindCampaign: {Starts: map[string]string{governance.Planned: governance.UnderWay}},
+			governance.KindRisk: {Objection: riskObjection, Protects: desk.FactAttestations},
+			governance.KindAudit: {
+				Objection: recordObjection, Starts: map[string]string{governance.Planned: governance.UnderWay},
+				OpenWhenFinal: []string{trait.FieldReviewOn},
+			},
+			governance.KindCampaign: {
+				Starts: map[string]string{governance.Planned: governance.UnderWay}, PreviewTransition: askForDueDate,
+				Complete: requireDueDate,
+			},
 			governance.KindPolicy:   {Permission: participantPermission(governance.KindPolicy)},
 			governance.KindEvidence: {Protects: desk.FactAttestations},
 			governance.KindFinding:  {Protects: desk.FactAttestations},
@@ -36,6 +43,7 @@ func Module() desk.Module {
 				Derived:        governance.BreachDerivedFields,
 				Objection:      breachObjection,
 				TransitionForm: governance.BreachTransitionFields,
+				OpenWhenFinal:  []string{governance.FieldSubjectsNotifiedAt},
 				Approval:       desk.ApprovalRules{OwnerRequests: true},
 			},
 		},
@@ -44,6 +52,7 @@ func Module() desk.Module {
 			{Stage: desk.Ownership, Check: guardAttestation}, {Stage: desk.EachMutation, Check: guardValues},
 			{Stage: desk.ProtectedFacts, Check: guardOwnAccess}, {Stage: desk.ProtectedFacts, Check: guardOwnAccessTasks},
 			{Stage: desk.EachMutation, Check: guardSoARecords}, {Stage: desk.ProtectedFacts, Check: guardPrivacy},
+			{Stage: desk.AuthorsDevice, Check: guardPartsOfFinal}, {Stage: desk.OnLeader, Check: guardPartsOfFinal},
 		},
 		Actions:     map[string]desk.SystemAction{actionPrivacy: {SkipsWorkflow: true}},
 		IsRedundant: repeatsSoACreation,

@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/format/mail"
@@ -27,10 +29,33 @@ func (r *mailRouter) agentsForward() *mail.Forward {
 		return nil
 	}
 	forward := r.Forwarded()
-	for i := 0; forward != nil && r.isAgent(forward.From) && i < forwardsMax; i++ {
+	for i := 0; forward != nil && r.isAgent(r.completeAuthor(forward)) && i < forwardsMax; i++ {
 		forward = cmp.Or(forward.Inner(), forward)
 	}
 	return forward
+}
+
+// completeAuthor gives an author who is only named the address of the one active person of that name, and returns them.
+func (r *mailRouter) completeAuthor(forward *mail.Forward) mail.Address {
+	if forward.From.Email != "" || forward.From.Name == "" {
+		return forward.From
+	}
+	names := []string{forward.From.Name}
+	if last, first, isInverted := strings.Cut(forward.From.Name, ", "); isInverted {
+		names = append(names, first+" "+last)
+	}
+	var addresses []string
+	for _, name := range names {
+		for _, person := range r.records.OfKind(identity.Person, r.records.EverNamed(identity.Person, name)) {
+			if identity.IsActive(person) && strings.EqualFold(person.Text(identity.FieldTitle), name) {
+				addresses = append(addresses, person.Text(identity.FieldEmail))
+			}
+		}
+	}
+	if addresses = slices.Compact(addresses); len(addresses) == 1 {
+		forward.From.Email = strings.ToLower(addresses[0])
+	}
+	return forward.From
 }
 
 // forwardMessages returns the description and the internal note that a forward becomes, both attributed to from, the forwarding agent. It

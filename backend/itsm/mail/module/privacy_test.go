@@ -12,6 +12,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/app/gateway/portal/portaltest"
 	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/mail/mailtest"
 	ticketservice "holdfast/backend/itsm/ticket/service"
 	"holdfast/backend/service/sla"
@@ -193,4 +194,22 @@ func TestAForwardWithoutAnAddressNamesItsAuthorInTheDescription(t *testing.T) {
 	description := o.Receive(t, multipartMessage(benAtDesk, "FW: Printer", text))[0].Text("description")
 	apptest.AssertContains(t, description, "From: Ines Falk", "It jams")
 	apptest.AssertOmits(t, description, "SECRET")
+}
+
+func TestAForwardThatOnlyNamesItsAuthorIsThatPersonsTicket(t *testing.T) {
+	o := mailtest.NewMailSite(t)
+	addBen(t, o)
+	ines := o.Create(t, "person", apptest.Fields{"title": "Ines Falk", "email": "ines@k.example"})
+	o.Settle(t)
+	forward := func(author string) string {
+		return multipartMessage(benAtDesk, "FW: Label printer", "Could one of you look at this?\r\n\r\nFrom: "+author+
+			"\r\nSent: Friday, January 8, 2027 8:55 AM\r\nTo: Ben Agent\r\nSubject: Label printer\r\n\r\nIt feeds blank labels.")
+	}
+	if known := o.Receive(t, forward("Ines Falk"))[0]; known.Ref("caller").String() != ines {
+		t.Errorf("the requester is %s", o.Desk().NameOf(known.Ref("caller")))
+	}
+	isOpenlyNamed := func(state *record.State) bool { return strings.HasPrefix(state.Text("description"), "From: Uwe Gast") }
+	if !slices.ContainsFunc(o.Receive(t, forward("Uwe Gast")), isOpenlyNamed) {
+		t.Error("no description begins with the unknown author")
+	}
 }

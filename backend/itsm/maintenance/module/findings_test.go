@@ -65,7 +65,8 @@ func TestLaterFindingsJoinTheOpenIncident(t *testing.T) {
 	id, number := incident.ID.String(), app.Record(t, first).Text("number")
 	apptest.AssertContains(t, markdown.Unescape(incident.Text("description")), "Worn", "photos are attached to the inspection "+number)
 
-	submit(t, app, first, fails("Cold"))
+	late := service.PhoneInspectionInput{Items: maintenance.FormOf(nil, nil), Answers: fails("Cold")} // it has missed the first result
+	app.OnPhone(app.Actor().Person.String()).Do(t, "inspect", first, late)
 	second := inspectAgain(t, app, plan, printer, "Smoking")
 	apptest.AssertContains(t, expectNotes(t, app, id, 2), "Cold", "Smoking")
 	apptest.AssertContains(t, app.Body(t, "/records/"+id+"/links"), second)
@@ -78,6 +79,7 @@ func TestLaterFindingsJoinTheOpenIncident(t *testing.T) {
 	expectNotes(t, app, id, 2)
 
 	restrict(t, app, printer, first, app.CreateTeam(t, "Security", app))
+	app.CommitEdit(t, first, fields{"op": "transition", "to": maintenance.Open, "with": fields{"reopen_reason": "A second look"}})
 	submit(t, app, first, fails("Tampered"))
 	for _, state := range expectIncidents(t, app, 3) {
 		if strings.Contains(app.Body(t, "/records/"+state.ID.String()), "Tampered") != (state.RestrictedTo() != record.ID{}) {

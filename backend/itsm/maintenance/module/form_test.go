@@ -134,3 +134,22 @@ func TestPhotosArriveWithTheResults(t *testing.T) {
 		t.Errorf("the files are %+v", files)
 	}
 }
+
+func TestAMeterReadingThatIsCorrectedOnTheAssetSchedulesFromTheRightValue(t *testing.T) {
+	for _, mistyped := range []string{"500000", "5000"} {
+		app := newSite(t)
+		printer := addPrinter(t, app, "A")
+		app.Set(t, monthlyPlan(t, app), "meter_interval", 10000)
+		first := expectOpen(t, app, "A 10-30")[0]
+		app.Clock.Advance(time.Minute)
+		submit(t, app, first, answers{maintenance.Meter: {Value: mistyped}, maintenance.Check: {Value: maintenance.Pass}})
+		for _, step := range []struct{ reading, open int }{{50000, 0}, {58000, 0}, {60000, 1}} {
+			schedule(t, app)
+			app.Clock.Advance(time.Hour)
+			app.Set(t, printer, "meter_reading", step.reading)
+			if schedule(t, app); len(inspections(app, maintenance.Open)) != step.open {
+				t.Errorf("after %s, %d opens %d inspections", mistyped, step.reading, len(inspections(app, maintenance.Open)))
+			}
+		}
+	}
+}

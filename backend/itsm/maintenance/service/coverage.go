@@ -154,6 +154,9 @@ func (p *planner) subject(plan *record.State, of *query.Row, inspections []query
 		if (isLatest || !visit.IsDone && visit.Trigger == maintenance.ByMeter) && p.records.Get(visit.ID) != nil {
 			visit.Meter = p.records.Get(visit.ID).Integer(asset.FieldMeter)
 		}
+		if isLatest {
+			visit.Meter = p.correctedMeter(plan, of.ID, visit, inspections)
+		}
 	}
 	return subject
 }

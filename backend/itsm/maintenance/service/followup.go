@@ -27,7 +27,7 @@ func needsFollowUp(state *record.State) bool {
 // conclusion returns the mutations that make an inspection agree with its results. Its time and meter reading are those of the newest
 // report, whichever has arrived first.
 func conclusion(state *record.State) (mutations []record.Mutation) {
-	recorded := maintenance.ResultsOf(state)
+	recorded := maintenance.ValidResults(state)
 	if len(recorded) == 0 || state.Archived {
 		return nil
 	}

@@ -23,6 +23,7 @@ func Module() desk.Module {
 			maintenance.KindItem: {Permission: func(*record.Mutation) string { return maintenance.KindPlan + "." + policy.Edit }},
 			maintenance.KindInspection: {
 				Objection: inspectionObjection, StaysIncompleteIn: []string{maintenance.Passed, maintenance.Failed},
+				NotFinalIn: []string{maintenance.Cancelled}, Cleared: clearedByReopening,
 			},
 		},
 		Fields: desk.FieldRules{Personal: []string{maintenance.FieldResults}},
@@ -43,7 +44,6 @@ func Module() desk.Module {
 func Extension() site.Extension {
 	cancelled := i18n.T("maintenance.areCancelled", "Scheduled inspections are cancelled")
 	return site.Extension{Kinds: map[string]site.Presenter{
-		maintenance.KindPlan: {Validate: validator(planProblem)},
 		maintenance.KindItem: {Validate: validator(itemProblem), HiddenFromSearch: true},
 		maintenance.KindInspection: {
 			PDFSection:     addResultsToPDF,

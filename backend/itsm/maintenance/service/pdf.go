@@ -18,6 +18,9 @@ func addResultsToPDF(ctx context.Context, r *site.ReadContext, d site.Document, 
 		if report.By != nil {
 			byline = report.By.Title + ", " + byline
 		}
+		if report.Superseded {
+			byline += " · " + localizer.Text(i18n.T("maintenance.supersededReport", "Replaced when the inspection was reopened"))
+		}
 		d.Note(byline)
 		for _, result := range report.Results {
 			d.Text(strings.TrimSpace(describe(localizer.Locale, &result.InspectionResult) + "\n" + result.Note))

@@ -8,12 +8,10 @@ import (
 
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/maintenance"
 	"holdfast/backend/site"
 )
-
-// plausibleIntervals is the number of meter intervals that may pass between two readings without a question.
-const plausibleIntervals = 2
 
 // LastMeterReading is what a form compares a new meter reading with.
 type LastMeterReading struct {
@@ -63,5 +61,40 @@ func (p *planner) lastMeterReading(planID, assetID record.ID) *LastMeterReading 
 	if readAt.IsZero() {
 		return nil
 	}
-	return &LastMeterReading{reading, plausibleIntervals * plan.Integer(maintenance.FieldMeterInterval)}
+	return &LastMeterReading{reading, maintenance.PlausibleIntervals * plan.Integer(maintenance.FieldMeterInterval)}
+}
+
+// correctedMeter returns the reading of an asset's latest inspection, unless one that was entered on the asset corrects it. inspections
+// are the asset's own, under any plan.
+func (p *planner) correctedMeter(plan *record.State, of record.ID, latest *maintenance.Visit, inspections []query.Row) int64 {
+	state := p.records.Get(of)
+	if state == nil || state.Origin(asset.FieldMeter).When().Time().Before(latest.Ended) {
+		return latest.Meter
+	}
+	var previous *int64
+	var previousAt time.Time
+	note := func(reading record.Value, at time.Time) {
+		if len(reading) > 0 && at.Before(latest.Ended) && !at.Before(previousAt) {
+			previous, previousAt = new(reading.AsInteger()), at
+		}
+	}
+	for i := range inspections {
+		if at, earlier := p.inspections.Date(&inspections[i], maintenance.FieldInspectedAt), p.records.Get(inspections[i].ID); at != 0 &&
+			earlier != nil {
+			note(earlier.Shown(asset.FieldMeter), at.Time())
+		}
+	}
+	history, err := p.records.Desk().AppliedHistory(of)
+	p.records.Fail(err)
+	var later []maintenance.MeterReading
+	for _, row := range history {
+		if row.Field != asset.FieldMeter || len(row.To) == 0 {
+			continue
+		}
+		if note(row.To, row.At.Time()); !row.At.Time().Before(latest.Ended) {
+			later = append(later, maintenance.MeterReading{Value: row.To.AsInteger(), At: row.At.Time()})
+		}
+	}
+	inspected := maintenance.MeterReading{Value: latest.Meter, At: latest.Ended}
+	return maintenance.CorrectedMeter(previous, inspected, later, plan.Integer(maintenance.FieldMeterInterval))
 }

@@ -20,26 +20,6 @@ func invalid(problem i18n.Text) error {
 	return fault.New(fault.Invalid, "api.maintenance", problem)
 }
 
-// planProblem checks the numbers that somebody enters into a plan.
-func planProblem(edit site.EnteredValues) i18n.Text {
-	for _, limit := range []struct {
-		field, label string
-		min, max     int64
-	}{
-		{maintenance.FieldInterval, "Repeat every", 1, maintenance.MaxInterval},
-		{maintenance.FieldLeadDays, "Lead time (days)", 0, maintenance.MaxLeadDays},
-		{maintenance.FieldMeterInterval, "Meter interval", 1, 1e9},
-	} {
-		if value := edit.Added.Shown(limit.field); len(value) > 0 && (value.AsInteger() < limit.min || value.AsInteger() > limit.max) {
-			return i18n.T(
-				"maintenance.outOfRange", "“{{.field}}” must be between {{.min}} and {{.max}}, or empty.",
-				"field", i18n.Term(limit.label), "min", limit.min, "max", limit.max,
-			)
-		}
-	}
-	return i18n.Text{}
-}
-
 // itemProblem checks the limits of a reading.
 func itemProblem(edit site.EnteredValues) i18n.Text {
 	for _, field := range []string{maintenance.FieldMin, maintenance.FieldMax} {
@@ -78,7 +58,7 @@ func planObjection(_ *desk.Desk, state *record.State, to string, value desk.Fiel
 
 // inspectionObjection leaves the outcome of an inspection to its results.
 func inspectionObjection(_ *desk.Desk, state *record.State, to string, _ desk.FieldValues) (required []string, why i18n.Text) {
-	if (to == maintenance.Passed || to == maintenance.Failed) && len(maintenance.ResultsOf(state)) == 0 {
+	if (to == maintenance.Passed || to == maintenance.Failed) && len(maintenance.ValidResults(state)) == 0 {
 		why = i18n.T("maintenance.fillForm", "Fill in the inspection form. Its answers decide whether the inspection passes.")
 	}
 	return nil, why
@@ -110,4 +90,12 @@ func guardIndirectWork(c *desk.GuardContext) (*record.Reason, error) {
 		}
 	}
 	return nil, nil
+}
+
+// clearedByReopening empties what the results of an inspection had decided.
+func clearedByReopening(from, _ string) []string {
+	if from == maintenance.Passed || from == maintenance.Failed {
+		return []string{maintenance.FieldInspectedAt, asset.FieldMeter}
+	}
+	return nil
 }

@@ -61,7 +61,7 @@ func dayText(day sla.Date) string {
 // InspectionView is an inspection's form, and what has been recorded.
 type InspectionView struct {
 	Instructions string                       `json:"instructionsHtml"`
-	Form         []maintenance.InspectionItem `json:"form" doc:"the plan's present form"`
+	Form         []maintenance.InspectionItem `json:"form" doc:"the plan's present form; empty once the inspection is finished"`
 	Reports      []InspectionReport           `json:"reports" doc:"more than one if people inspected the asset while apart"`
 }
 
@@ -70,6 +70,8 @@ type InspectionReport struct {
 	By      *site.Ref        `json:"by"`
 	At      time.Time        `json:"at"`
 	Results []ReportedResult `json:"results"`
+
+	Superseded bool `json:"superseded,omitempty" doc:"the inspection was reopened afterwards"`
 }
 
 // ReportedResult is a result with the incident that it has opened or was added to.
@@ -81,7 +83,11 @@ type ReportedResult struct {
 // GetInspection returns an inspection's form and results.
 func GetInspection(_ context.Context, r *site.ReadContext, state *record.State) (InspectionView, error) {
 	plan := state.Ref(maintenance.FieldPlan)
-	return InspectionView{Instructions: instructionsOf(r, plan), Form: formOf(r.Cache, plan), Reports: reportsOf(r, state)}, nil
+	view := InspectionView{Instructions: instructionsOf(r.WhenFinished(state), plan), Reports: reportsOf(r, state)}
+	if view.Form = []maintenance.InspectionItem{}; !r.Desk.IsFinal(state) {
+		view.Form = formOf(r.Cache, plan)
+	}
+	return view, nil
 }
 
 func instructionsOf(r *site.ReadContext, plan record.ID) string {
@@ -97,7 +103,9 @@ func reportsOf(r *site.ReadContext, state *record.State) []InspectionReport {
 		at := slices.Index(edits, result.Origin)
 		if at < 0 {
 			at, edits = len(edits), append(edits, result.Origin)
-			reports = append(reports, InspectionReport{By: r.Ref(result.Author), At: result.When().Time()})
+			reports = append(
+				reports, InspectionReport{By: r.Ref(result.Author), At: result.When().Time(), Superseded: result.IsSuperseded(state)},
+			)
 		}
 		reported := ReportedResult{InspectionResult: result.InspectionResult}
 		if id := incidentOf(state, &result); result.Failed && r.Cache.Get(id) != nil {

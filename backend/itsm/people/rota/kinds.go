@@ -69,7 +69,7 @@ func Kinds() []record.Kind {
 				{Name: trait.FieldStart, Label: "Start", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 				{
 					Name: trait.FieldEnd, Label: "End", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true,
-					Start: trait.FieldStart,
+					Start: trait.FieldStart, IsPlanned: true,
 				},
 			},
 		},

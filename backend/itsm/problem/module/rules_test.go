@@ -188,8 +188,8 @@ func TestAFixPreviewsTheIncidentsThatItResolves(t *testing.T) {
 	}
 	step := ending()
 	if step.Incidents == nil || len(step.Incidents.Resolved) != 1 || step.Incidents.Resolved[0].ID != held ||
-		len(step.Incidents.Open) != 1 || step.Incidents.Open[0].ID != busy {
-		t.Errorf("a fix frees %+v, want the one on hold, and the other one to stay open", step.Incidents)
+		len(step.Incidents.Optional) != 1 || step.Incidents.Optional[0].ID != busy {
+		t.Errorf("a fix frees %+v, want the one on hold, and the other one as a choice", step.Incidents)
 	}
 	if code, words := step.Defaults["resolution_code"].AsText(),
 		step.Defaults["resolution_text"].AsText(); code != "fix_applied" || words != "New firmware" {

@@ -14,6 +14,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/format/markdown"
 	"holdfast/backend/itsm/problem"
 	"holdfast/backend/itsm/ticket"
 )
@@ -108,11 +109,11 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 	return len(drafts), err
 }
 
-// cascadeStatus returns the edits of a problem's incidents that follow from its new status. A fix resolves those on hold and informs
-// their requesters, an accepted risk is noted on all, and those of a duplicate are linked to the original. An incident that the author
-// may not edit, that lacks required fields, or that lacks the problem's restriction, stays as it is.
-func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
-	edited := desk.ValuesSetBy(mutations)[state.ID]
+// cascadeStatus returns the edits of a problem's incidents that follow from its new status. A fix resolves the chosen ones, by default
+// those on hold, and tells the assignees of the rest. An accepted risk is noted on all, and those of a duplicate are linked to the
+// original. An incident that the author may not edit, that lacks required fields, or that lacks the problem's restriction, stays as it is.
+func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, edit *desk.Intent) ([]record.Draft, error) {
+	edited := desk.ValuesSetBy(edit.Mutations)[state.ID]
 	to := edited[trait.FieldStatus].AsText()
 	if to == "" || to == state.Shown(trait.FieldStatus).AsText() {
 		return nil, nil
@@ -131,11 +132,14 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 	for _, incident := range d.CascadeTargets(actor.Person, state, incidents) {
 		var consequences []record.Mutation
 		switch {
-		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied &&
-			d.PhaseOf(incident) == string(workflow.Paused):
-			consequences, err = resolveByFix(
-				d, actor, incident, state, cmp.Or(textOf(problem.FieldResolutionText), textOf(problem.FieldFix)),
-			)
+		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied:
+			resolution := cmp.Or(textOf(problem.FieldResolutionText), textOf(problem.FieldFix))
+			if slices.Contains(edit.Includes, incident.ID) || edit.Includes == nil && d.PhaseOf(incident) == string(workflow.Paused) {
+				consequences, err = resolveByFix(d, actor, incident, state, resolution)
+			}
+			if len(consequences) == 0 && err == nil {
+				consequences, err = noteOfFix(d, actor, incident, state, resolution)
+			}
 		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.RiskAccepted:
 			var note record.Mutation
 			note, err = d.NewEntry(incident, trait.FieldNotes, textOf(problem.FieldResolutionText))
@@ -161,7 +165,21 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 	return drafts, nil
 }
 
-// previewResolution adds to a transition that fixes a problem what would happen to its incidents. If any requester would receive the
+// noteOfFix returns the note that tells the assignee of an incident which stays open that its problem is fixed.
+func noteOfFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State, resolution string) ([]record.Mutation, error) {
+	assignee := incident.Ref(trait.FieldAssignee)
+	text := d.LocaleFor(d.Records().Get(assignee)).Text(i18n.T(
+		"problem.fixedNote", "The problem {{.problem}} has been fixed. Check whether this incident can be resolved.",
+		"problem", d.NumberOrTitle(cause),
+	))
+	if assignee == actor.Person {
+		assignee = record.ID{}
+	}
+	item, err := d.NewID()
+	return desk.SystemNote(incident.ID, item, strings.TrimSpace(markdown.Escape(text)+"\n\n"+resolution), assignee), err
+}
+
+// previewResolution adds to a transition that fixes a problem what would happen to its incidents. If any requester may receive the
 // resolution text, that text becomes required.
 func previewResolution(d *desk.Desk, state *record.State, step *desk.OfferedTransition, person record.ID) error {
 	if step.Defaults[problem.FieldResolutionCode].AsText() != problem.FixApplied {
@@ -174,21 +192,24 @@ func previewResolution(d *desk.Desk, state *record.State, step *desk.OfferedTran
 	step.Incidents = &desk.IncidentOutcomes{}
 	for _, incident := range incidents {
 		var solving []record.Mutation
-		if d.PhaseOf(incident) == string(workflow.Paused) && desk.KeepsRestriction(state, incident) {
+		if desk.KeepsRestriction(state, incident) {
 			if solving, err = resolveByFix(d, desk.Actor{Person: person}, incident, state, "x"); err != nil {
 				return err
 			}
 		}
-		if len(solving) > 0 {
-			step.Incidents.Resolved = append(step.Incidents.Resolved, incident)
-		} else {
+		switch {
+		case len(solving) == 0:
 			step.Incidents.Open = append(step.Incidents.Open, incident)
+		case d.PhaseOf(incident) == string(workflow.Paused):
+			step.Incidents.Resolved = append(step.Incidents.Resolved, incident)
+		default:
+			step.Incidents.Optional = append(step.Incidents.Optional, incident)
 		}
 	}
 	kind, _ := d.Kinds().Kind(state.Kind)
 	textField, ok := kind.Field(problem.FieldResolutionText)
 	named := func(required record.Definition) bool { return required.Name == textField.Name }
-	if ok && len(step.Incidents.Resolved) > 0 && !slices.ContainsFunc(step.Required, named) {
+	if ok && len(step.Incidents.Resolved)+len(step.Incidents.Optional) > 0 && !slices.ContainsFunc(step.Required, named) {
 		step.Required = append(step.Required, textField)
 	}
 	return nil

@@ -141,12 +141,15 @@ func fixEffectView(v *site.Services, outcomes *desk.IncidentOutcomes) *site.Prob
 	view := &site.ProblemFixEffect{
 		When:   []site.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}},
 		Solved: []site.AffectedIncident{},
-		Open:   []site.RecordSummary{},
+		Open:   []site.RecordSummary{}, Optional: []site.AffectedIncident{},
 	}
 	for _, incident := range outcomes.Resolved {
 		view.Solved = append(view.Solved, affectedIncident(v, incident))
 	}
-	for _, incident := range outcomes.Open {
+	for _, incident := range outcomes.Optional {
+		view.Optional = append(view.Optional, affectedIncident(v, incident))
+	}
+	for _, incident := range slices.Concat(outcomes.Optional, outcomes.Open) {
 		view.Open = append(view.Open, v.RecordSummary(incident.ID))
 	}
 	return view

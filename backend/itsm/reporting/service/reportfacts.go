@@ -1,17 +1,13 @@
 package service
 
 import (
-	"slices"
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/catalog"
 	"holdfast/backend/itsm/continuity/outage"
 	continuityservice "holdfast/backend/itsm/continuity/service"
-	"holdfast/backend/itsm/finance"
 	"holdfast/backend/service/metrics"
-	"holdfast/backend/service/sla"
 )
 
 // factsFor returns the data points over which a query runs. For availability, cost and charges it computes them, since they depend on
@@ -28,34 +24,24 @@ func (b *reportBuilder) factsFor(q *metrics.Query) *metrics.Facts {
 	return b.cached
 }
 
-// availabilityFacts returns the uptime of each service that is live or had an outage. It omits the months before the service was created
-// or first failed, and stores in b.recordedSince when each service's data begins.
+// availabilityFacts returns the uptime of each service that is live or had an outage, and stores in b.recordedSince when each service's
+// data begins.
 func (b *reportBuilder) availabilityFacts(q *metrics.Query) (facts []metrics.Fact) {
-	services, from := b.Cache.Find(catalog.Service, nil), q.From
-	if slices.ContainsFunc(services, func(service *record.State) bool { return service.Created.When().Time().After(from) }) {
-		from = time.Time{} // a backdated outage before the period shows that the service existed during it
-	}
-	outages, parts := continuityservice.FillOutages(b.ReadContext, &continuityservice.StatusBoard{At: b.AsOf}, from), q.Buckets
-	reachesPeriod := func(o outage.Outage) bool { return o.To.IsZero() || o.To.After(q.From) }
+	services, parts := b.Cache.Find(catalog.Service, nil), q.Buckets
+	histories := continuityservice.HistoriesOf(b.ReadContext, services, q.From, b.localizer.Location)
 	if parts == nil {
 		parts = []metrics.Bucket{{Period: q.Period}}
 	}
 	for _, service := range services {
-		own, since := outages[service.ID], service.Created.When().Time()
-		for _, downtime := range own {
-			since = clock.Earlier(since, downtime.From)
-		}
-		if !slices.ContainsFunc(own, reachesPeriod) && !continuityservice.IsLive(b.ReadContext, service.ID) || !since.Before(q.To) {
+		history, isMeasured := histories[service.ID]
+		if !isMeasured || !history.Since.Before(q.To) {
 			continue
 		}
-		fact, hours := metrics.NewFact(service), b.Config.Published().Calendar(service.Text(catalog.FieldHours))
-		fact.Keys[metrics.Service] = service.ID.String()
-		since = finance.FirstOfMonth(sla.DateOf(since.In(b.localizer.Location))).Midnight(b.localizer.Location)
-		b.recordedSince[service.ID] = since
+		fact := metrics.NewFact(service)
+		fact.Keys[metrics.Service], b.recordedSince[service.ID] = service.ID.String(), history.Since
 		for _, part := range parts {
-			from, to := clock.Later(part.From, since), clock.Earlier(part.To, b.AsOf)
-			if a := outage.ComputeAvailability(hours, from, to, own); a.Agreed >= time.Millisecond {
-				fact.Add(availabilityPoint(q.Event, from, a))
+			if a := history.Availability(part.From, clock.Earlier(part.To, b.AsOf)); a.Agreed >= time.Millisecond {
+				fact.Add(availabilityPoint(q.Event, clock.Later(part.From, history.Since), a))
 			}
 		}
 		facts = append(facts, fact)

@@ -110,8 +110,8 @@ func TestSLADraftPreviewsItsEffectOnOpenTickets(t *testing.T) {
 	p.PublishFile(t, file, level("10 hours"))
 	p.ReportIncident(t)
 	p.AwaitLists(t.Context())
-	// The first response is due before the resolution.
-	for resolution, want := range map[string][2]int{"10 hours": {0, 0}, "3 hours": {1, 0}, "90 hours": {0, 0}} {
+	// The first response is due before the resolution, which moves all the same.
+	for resolution, want := range map[string][2]int{"10 hours": {0, 0}, "3 hours": {1, 0}, "90 hours": {0, 1}} {
 		got, err := ticketservice.PreviewSLAs(t.Context(), p.Services(), p.Parts().Config, file, level(resolution), false)
 		if err != nil || got.Tickets != 1 || [2]int{got.Earlier, got.Later} != want {
 			t.Errorf("with %s: %+v, %v", resolution, got, err)

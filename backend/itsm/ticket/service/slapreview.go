@@ -6,12 +6,14 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/limit"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/metrics"
+	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
 	"holdfast/backend/site/configsync"
 	"holdfast/backend/site/metriccache"
@@ -21,18 +23,19 @@ import (
 type SLAImpact struct {
 	Tickets  int               `json:"tickets" doc:"the number of open tickets examined"`
 	Left     int               `json:"left" doc:"the number of open tickets not examined; see the parameter all"`
-	Earlier  int               `json:"earlier" doc:"tickets that would be due earlier, or would get a due date"`
-	Later    int               `json:"later" doc:"tickets that would be due later, or would lose their due date"`
+	Earlier  int               `json:"earlier" doc:"tickets in which a target would be due earlier, or be new"`
+	Later    int               `json:"later" doc:"other tickets, in which a target would be due later, or be gone"`
 	Overdue  int               `json:"overdue" doc:"tickets among the earlier ones that would be overdue at once"`
 	Past     PastSLACompliance `json:"past"`
-	Examples []DueDateShift    `json:"examples" doc:"the first affected tickets, by new due date"`
+	Examples []DueDateShift    `json:"examples" doc:"the first targets that would move, by new due date"`
 }
 
-// DueDateShift is a ticket whose due date would change.
+// DueDateShift is a target of a ticket whose due date would change.
 type DueDateShift struct {
 	ID     string     `json:"id"`
 	Number string     `json:"number"`
 	Title  string     `json:"title"`
+	Target i18n.Text  `json:"target"`
 	Before *time.Time `json:"before"`
 	After  *time.Time `json:"after"`
 }
@@ -97,21 +100,16 @@ func compareDueTimes(ctx context.Context, v *site.Services, draft *desk.Desk, al
 		if state == nil {
 			continue
 		}
-		before, after := NextDue(v.Desk, state), NextDue(draft, state)
-		if before == after {
-			continue
+		shifts := shiftsOf(&row, Clocks(v.Desk, state, now), Clocks(draft, state, now))
+		effects.Examples = append(effects.Examples, shifts...)
+		if slices.ContainsFunc(shifts, func(s DueDateShift) bool { return s.isOverdueAt(now) }) {
+			effects.Overdue++
 		}
-		if after != 0 && (before == 0 || after < before) {
+		if slices.ContainsFunc(shifts, func(s DueDateShift) bool { return site.CompareDeadlines(s.After, s.Before) < 0 }) {
 			effects.Earlier++
-			if !after.Time().After(now) && (before == 0 || before.Time().After(now)) {
-				effects.Overdue++
-			}
-		} else {
+		} else if len(shifts) > 0 {
 			effects.Later++
 		}
-		effects.Examples = append(effects.Examples, DueDateShift{
-			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: site.TimeOrNil(before), After: site.TimeOrNil(after),
-		})
 	}
 	effects.Left = len(rows) - effects.Tickets
 	slices.SortStableFunc(effects.Examples, func(a, b DueDateShift) int {
@@ -119,6 +117,36 @@ func compareDueTimes(ctx context.Context, v *site.Services, draft *desk.Desk, al
 	})
 	effects.Examples = effects.Examples[:min(len(effects.Examples), maxPreviewExamples)]
 	return effects, nil
+}
+
+// shiftsOf compares a ticket's running clocks under two configurations.
+func shiftsOf(row *query.Row, before, after []sla.Clock) (shifts []DueDateShift) {
+	var seen [][2]string
+	for _, target := range slices.Concat(before, after) {
+		dueIn := func(clocks []sla.Clock) *time.Time {
+			for _, c := range clocks {
+				if c.Metric == target.Metric && c.Party == target.Party && c.Status == sla.Running && !c.Deadline.Due.IsZero() {
+					return &c.Deadline.Due
+				}
+			}
+			return nil
+		}
+		key, was, is := [2]string{string(target.Metric), target.Party}, dueIn(before), dueIn(after)
+		if !slices.Contains(seen, key) && site.CompareDeadlines(was, is) != 0 {
+			label, isLabelled := ClockLabels[string(target.Metric)]
+			if !isLabelled {
+				label = i18n.Verbatim(cmp.Or(target.PartyName, target.Party))
+			}
+			shifts = append(shifts, DueDateShift{row.ID.String(), row.Number, row.Title, label, was, is})
+		}
+		seen = append(seen, key)
+	}
+	return shifts
+}
+
+// isOverdueAt reports whether the shift alone makes a target overdue.
+func (s DueDateShift) isOverdueAt(now time.Time) bool {
+	return s.After != nil && !s.After.After(now) && (s.Before == nil || s.Before.After(now))
 }
 
 // compareCompliance compares the SLA compliance of finished tickets with what it would have been under the draft configuration. Unless all

@@ -27,7 +27,7 @@ func targetEvents(d *desk.Desk, r record.Reader, state *record.State) (events []
 	former, teamSince := ticket.PastTerms(state)
 	kind, choice := state.Kind, slaChoiceOf(r, state.Shown)
 	add := func(from sla.Event) {
-		from.Targets, from.Policy, from.OnChange = d.Rulebook().SLATargets(kind, choice.level, choice.priority)
+		from.Targets, from.Policy, from.OnChange = targetsFor(d, state, kind, choice, time.Time{})
 		from.TargetsAt = historicTargets(d, state, kind, choice)
 		hasSLA = hasSLA || from.Targets != nil
 		events = append(events, from)
@@ -63,6 +63,29 @@ func targetEvents(d *desk.Desk, r record.Reader, state *record.State) (events []
 	return events, true
 }
 
+// targetsFor returns a ticket's targets at an instant, or under the desk's own rulebook if that is zero. It passes over the versions of
+// a policy that are only for newer tickets.
+func targetsFor(d *desk.Desk, state *record.State, kind string, c slaChoice, at time.Time) (*sla.TargetSet, string, sla.ChangeRule) {
+	rules := d.Rulebook()
+	if !at.IsZero() {
+		rules = rules.At(at)
+	}
+	targets, policy, onChange := rules.SLATargets(kind, c.level, c.priority)
+	if targets == nil || !targets.IsForNewTickets || d.Rulebook().Published == nil {
+		return targets, policy, onChange
+	}
+	for published, load := range d.Rulebook().Published {
+		if !at.IsZero() && published.Time().After(at) || load() == nil {
+			continue
+		}
+		targets, policy, onChange = load().SLATargets(kind, c.level, c.priority)
+		if targets == nil || !targets.IsForNewTickets || published <= state.Created.At {
+			break
+		}
+	}
+	return targets, policy, onChange
+}
+
 // inPersonChannels are the channels on which an agent talks with the requester while entering the ticket.
 var inPersonChannels = []string{"phone", "walk_in"}
 
@@ -77,15 +100,14 @@ func wasAnsweredInPerson(state *record.State) bool {
 // historicTargets returns a function that looks up the SLA targets and their policy in force at an instant, or nil if the rulebook has
 // no history. An imported ticket is never under an older version than that of its import.
 func historicTargets(d *desk.Desk, state *record.State, kind string, c slaChoice) func(time.Time) (*sla.TargetSet, string) {
-	rules := d.Rulebook()
-	if rules.At == nil {
+	if d.Rulebook().At == nil {
 		return nil
 	}
 	return func(at time.Time) (*sla.TargetSet, string) {
 		if createdAt := state.Created.At.Time(); at.Before(createdAt) {
 			at = createdAt
 		}
-		targets, policy, _ := rules.At(at).SLATargets(kind, c.level, c.priority)
+		targets, policy, _ := targetsFor(d, state, kind, c, at)
 		return targets, policy
 	}
 }
@@ -144,8 +166,7 @@ func currentTargets(d *desk.Desk, r record.Reader, state *record.State) *sla.Tar
 	if d.Rulebook().SLATargets == nil {
 		return nil
 	}
-	c := slaChoiceOf(r, state.Shown)
-	targets, _, _ := d.Rulebook().SLATargets(state.Kind, c.level, c.priority)
+	targets, _, _ := targetsFor(d, state, state.Kind, slaChoiceOf(r, state.Shown), time.Time{})
 	return targets
 }
 

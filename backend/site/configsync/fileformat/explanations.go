@@ -272,6 +272,9 @@ var slaKeys = explanations{
 	"on_change": i18n.T(
 		"fileformat.slaOnChange", "What happens to a running target when the priority or service changes. Default: retroactive.",
 	),
+	"new_tickets_only": i18n.T(
+		"fileformat.slaNewTicketsOnly", "Open tickets keep their targets when this policy or its calendars change. Default: false.",
+	),
 	"on_change=retroactive": i18n.T(
 		"fileformat.slaOnChangeRetroactive", "The new target counts from the original start.",
 	),
