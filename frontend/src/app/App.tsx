@@ -12,6 +12,7 @@ import { inBrowserSession } from '@/lib/browserSession';
 import { loadTranslations, needsTranslations, textsIn } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { adoptZone, displayZone } from '@/lib/zone';
+import { followOtherTabs } from '@/state/inbox';
 import { connected } from '@/state/connection';
 import { flushDraftsOnExit } from '@/state/draftSync';
 import { LanguageContext } from '@/state/language';
@@ -121,6 +122,7 @@ function SetupGate({ router }: { router: AppRouter }) {
     const feed = inWindow() ? windowFeed() : browserFeed();
     const stops = [
       refetchOnChange(client, feed),
+      followOtherTabs(client),
       feed.subscribe((change) => {
         if (mayFollowErasure(change) && recentlyOpened.get().length > 0) fetchOpened().catch(() => undefined);
       }),

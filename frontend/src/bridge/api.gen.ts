@@ -8229,6 +8229,8 @@ export interface components {
             draft?: components["schemas"]["ArticleDraft"];
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
+            /** @description present while it is read-only because it is finished */
+            finished?: components["schemas"]["FinishedView"];
             /**
              * Format: int64
              * @description the number of tickets resolved with it
@@ -8236,6 +8238,8 @@ export interface components {
             helped: number;
             html: string;
             id: string;
+            /** @description why stored values cannot be true */
+            impossible?: string[];
             /** @description the required fields that are empty, and the fields whose choice no longer exists */
             incomplete?: string[];
             kind: string;
@@ -9893,6 +9897,8 @@ export interface components {
         DataQualityIssues: {
             /** @description the first issues */
             found: components["schemas"]["DataQualityIssue"][];
+            /** @description the first values that cannot be true, in records of any kind; total counts all */
+            impossible: components["schemas"]["ImpossibleValue"][];
             /** Format: int64 */
             total: number;
         };
@@ -10512,6 +10518,7 @@ export interface components {
             before: string | null;
             id: string;
             number: string;
+            target: string;
             title: string;
         };
         DueExercise: {
@@ -10741,9 +10748,14 @@ export interface components {
             currency: string;
             /**
              * Format: int64
-             * @description days until a decision is due; negative if that has passed
+             * @description days until a decision is due, or else until the last day; negative if that has passed
              */
             daysLeft: number;
+            /**
+             * @description for a contract: as in its terms
+             * @enum {string}
+             */
+            decision?: "open" | "passed" | "decided";
             /** @description for a contract: it renews automatically without notice */
             goesOn?: boolean;
             /** @description for a contract: the notice deadline */
@@ -10986,6 +10998,17 @@ export interface components {
              * @description how many of them are stored on this device
              */
             here: number;
+        };
+        FinishedView: {
+            /** Format: date-time */
+            at: string;
+            /** @description null if Holdfast finished it */
+            by: components["schemas"]["Ref"] | null;
+            /**
+             * Format: date-time
+             * @description if its result was stored later: the time that the result shows
+             */
+            fixedAt?: string;
         };
         FirstSiteInputBody: {
             /** @description two to six capital letters or digits, starting with a letter; used in ticket numbers */
@@ -11832,6 +11855,11 @@ export interface components {
             /** @description the label in Holdfast; empty if the value is not imported */
             to: string;
         };
+        ImpossibleValue: {
+            field: string;
+            problem: string;
+            record: components["schemas"]["RecordSummary"];
+        };
         Inbox: {
             /** @description approvals, then sync conflicts, then the rest with the newest first */
             items: components["schemas"]["InboxItem"][];
@@ -11947,6 +11975,8 @@ export interface components {
             at: string;
             by: components["schemas"]["Ref"] | null;
             results: components["schemas"]["ReportedResult"][];
+            /** @description the inspection was reopened afterwards */
+            superseded?: boolean;
         };
         InspectionSubmission: {
             /** @description by the key of their item */
@@ -11960,7 +11990,7 @@ export interface components {
             id: string;
         };
         InspectionView: {
-            /** @description the plan's present form */
+            /** @description the plan's present form; empty once the inspection is finished */
             form: components["schemas"]["InspectionItem"][];
             instructionsHtml: string;
             /** @description more than one if people inspected the asset while apart */
@@ -12747,6 +12777,8 @@ export interface components {
             /** @description for a transition it defaults to the workflow state field */
             field?: string;
             from?: string;
+            /** @description when a problem is resolved: the incidents to resolve with it; by default, those on hold */
+            includes?: string[];
             item?: string;
             /** @enum {string} */
             op: "set" | "text" | "add" | "remove" | "append" | "count" | "transition" | "claim" | "archive" | "restore" | "settle";
@@ -14809,8 +14841,10 @@ export interface components {
             candidates: components["schemas"]["ProblemCandidate"][];
         };
         ProblemFixEffect: {
-            /** @description incidents in progress; they stay unchanged */
+            /** @description the other incidents; their assignees are told */
             open: components["schemas"]["RecordSummary"][];
+            /** @description those among the open ones that the transition's includes can name */
+            optional: components["schemas"]["AffectedIncident"][];
             /** @description incidents on hold for the problem; they are resolved, and their requesters see the resolution */
             solved: components["schemas"]["AffectedIncident"][];
             /** @description applies only if the transition's values meet one of these conditions */
@@ -14992,11 +15026,15 @@ export interface components {
             createdBy: components["schemas"]["Ref"] | null;
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
+            /** @description present while it is read-only because it is finished */
+            finished?: components["schemas"]["FinishedView"];
             /** @description by field: texts in Markdown, rendered and sanitised */
             html: {
                 [key: string]: string;
             };
             id: string;
+            /** @description why stored values cannot be true */
+            impossible?: string[];
             /** @description the required fields that are empty, and the fields whose choice no longer exists */
             incomplete?: string[];
             kind: string;
@@ -15155,7 +15193,11 @@ export interface components {
             createdBy: components["schemas"]["Ref"] | null;
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
+            /** @description present while it is read-only because it is finished */
+            finished?: components["schemas"]["FinishedView"];
             id: string;
+            /** @description why stored values cannot be true */
+            impossible?: string[];
             /** @description the required fields that are empty, and the fields whose choice no longer exists */
             incomplete?: string[];
             kind: string;
@@ -15290,6 +15332,11 @@ export interface components {
              * @description days until the notice deadline; negative if it has passed
              */
             daysLeft: number;
+            /**
+             * @description decided: notice was given, or a renewal is approved
+             * @enum {string}
+             */
+            decision: "open" | "passed" | "decided";
             /** @description the last day of the term; empty if it is open-ended */
             end: string;
             /** @description the end of the next term if no notice is given; absent if it does not renew automatically */
@@ -16030,14 +16077,14 @@ export interface components {
         SLAImpact: {
             /**
              * Format: int64
-             * @description tickets that would be due earlier, or would get a due date
+             * @description tickets in which a target would be due earlier, or be new
              */
             earlier: number;
-            /** @description the first affected tickets, by new due date */
+            /** @description the first targets that would move, by new due date */
             examples: components["schemas"]["DueDateShift"][];
             /**
              * Format: int64
-             * @description tickets that would be due later, or would lose their due date
+             * @description other tickets, in which a target would be due later, or be gone
              */
             later: number;
             /**
@@ -16337,12 +16384,16 @@ export interface components {
             createdBy: components["schemas"]["Ref"] | null;
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
+            /** @description present while it is read-only because it is finished */
+            finished?: components["schemas"]["FinishedView"];
             gate: components["schemas"]["GoLiveGate"];
             /** @description rendered fields, sanitised */
             html: {
                 [key: string]: string;
             };
             id: string;
+            /** @description why stored values cannot be true */
+            impossible?: string[];
             /** @description the required fields that are empty, and the fields whose choice no longer exists */
             incomplete?: string[];
             kind: string;
@@ -17015,8 +17066,15 @@ export interface components {
              * @description the devices expected at this location
              */
             expected: number;
+            /** @description present once all rounds are completed */
+            finished?: components["schemas"]["FinishedView"];
             /** @description seen at their recorded location */
             found: components["schemas"]["CountedAssets"];
+            /**
+             * Format: int64
+             * @description the assets that were scanned after the completion, and do not count
+             */
+            lateScans?: number;
             /** @description expected and not seen, but on loan */
             lent: components["schemas"]["CountedAssets"];
             /** @description expected but not seen */
@@ -17024,7 +17082,7 @@ export interface components {
             place: string;
             /** @description seen, although they are retired or disposed of */
             retired: components["schemas"]["CountedAssets"];
-            /** @description the rounds at this location in this week, earliest first */
+            /** @description earliest first */
             rounds: components["schemas"]["RoundView"][];
             unknown: components["schemas"]["UnknownCode"][];
         };
@@ -17333,6 +17391,11 @@ export interface components {
              * @description days until the notice deadline; negative if it has passed
              */
             daysLeft: number;
+            /**
+             * @description decided: notice was given, or a renewal is approved
+             * @enum {string}
+             */
+            decision: "open" | "passed" | "decided";
             /** @description the last day of the term; empty if it is open-ended */
             end: string;
             /** @description the end of the next term if no notice is given; absent if it does not renew automatically */
@@ -17451,7 +17514,11 @@ export interface components {
             directDecisionProvisional?: boolean;
             duplicateOf: components["schemas"]["Ref"][];
             fields: components["schemas"]["FieldView"][];
+            /** @description present while it is read-only because it is finished */
+            finished?: components["schemas"]["FinishedView"];
             id: string;
+            /** @description why stored values cannot be true */
+            impossible?: string[];
             /** @description the required fields that are empty, and the fields whose choice no longer exists */
             incomplete?: string[];
             kind: string;
@@ -18198,6 +18265,7 @@ export type FieldView = components['schemas']['FieldView'];
 export type FilePolicy = components['schemas']['FilePolicy'];
 export type FilePolicyInputBody = components['schemas']['FilePolicyInputBody'];
 export type FileStats = components['schemas']['FileStats'];
+export type FinishedView = components['schemas']['FinishedView'];
 export type FirstSiteInputBody = components['schemas']['FirstSiteInputBody'];
 export type FormChoice = components['schemas']['FormChoice'];
 export type FormCost = components['schemas']['FormCost'];
@@ -18264,6 +18332,7 @@ export type ImportUndoProgress = components['schemas']['ImportUndoProgress'];
 export type ImportValueMapping = components['schemas']['ImportValueMapping'];
 export type ImportWarning = components['schemas']['ImportWarning'];
 export type ImportedValue = components['schemas']['ImportedValue'];
+export type ImpossibleValue = components['schemas']['ImpossibleValue'];
 export type Inbox = components['schemas']['Inbox'];
 export type InboxEvent = components['schemas']['InboxEvent'];
 export type InboxItem = components['schemas']['InboxItem'];

@@ -34,7 +34,7 @@ export type Mutation =
   | (MutationOf<'add' | 'remove', 'field', 'seen'> & { value: string })
   | (MutationOf<'append', 'field', 'item'> & { value: Omit<EntryInputBody, 'item'> })
   | MutationOf<'count', 'field' | 'delta'>
-  | (MutationOf<'transition', 'to' | 'from', 'sight' | 'successors'> & { with: Values })
+  | (MutationOf<'transition', 'to' | 'from', 'sight' | 'successors' | 'includes'> & { with: Values })
   | (MutationOf<'claim', 'field' | 'expected'> & { value: string })
   | MutationOf<'archive'>
   | MutationOf<'restore'>

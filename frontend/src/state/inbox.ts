@@ -12,7 +12,7 @@ export const inboxQuery = (done = false) =>
     queryKey: [...keys.inbox, done],
     queryFn: ({ signal }) => lastSave.then(() => get('/inbox', { query: { done }, signal })),
     refetchInterval: 60_000, // Approvals and conflicts escalate without an edit.
-    refetchOnWindowFocus: 'always', // Marks from another tab cause no change event.
+    refetchOnWindowFocus: 'always', // Marks from another device cause no change event.
   });
 
 /** What the user has not read on a record. Loading it marks nothing. */
@@ -21,6 +21,19 @@ export const unreadQuery = (id: string) =>
     queryKey: keys.unread(id),
     queryFn: ({ signal }) => get('/records/{id}/unread', { path: { id }, signal }),
   });
+
+let otherTabs: BroadcastChannel | undefined;
+
+/** Reloads the inbox whenever another tab has saved marks. Returns a function that stops this. */
+export function followOtherTabs(client: QueryClient): () => void {
+  const channel = new BroadcastChannel('holdfast-inbox');
+  channel.addEventListener('message', () => void client.invalidateQueries({ queryKey: keys.inbox }));
+  otherTabs = channel;
+  return () => {
+    otherTabs = undefined;
+    channel.close();
+  };
+}
 
 /** Saves marks, and shows them in the inbox at once. It rejects if they could not be saved. */
 export async function markInbox(client: QueryClient, marks: InboxMarks): Promise<void> {
@@ -40,6 +53,7 @@ export async function markInbox(client: QueryClient, marks: InboxMarks): Promise
   lastSave = saved.catch(() => undefined);
   void client.invalidateQueries({ queryKey: keys.inbox });
   await saved;
+  otherTabs?.postMessage(null);
   // A page that opens again must not begin with what was unread before.
   for (const id of ids) {
     if (marks.as === 'read') client.setQueryData(unreadQuery(id).queryKey, { events: [], marked: false });

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { IconCircleCheck } from '@tabler/icons-react';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { DataQualityIssue } from '@/bridge/api.gen';
+import type { DataQualityIssue, ImpossibleValue } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
 import { queries } from '@/bridge/queries';
 import { usePrerenderQuery } from '@/state/expectedScreen';
@@ -41,33 +41,56 @@ export function DataQualityScreen() {
   return (
     <Page title={t.stock.dataQuality} count={query.data?.total} narrow>
       <Loaded query={query}>
-        {({ found }) =>
-          found.length === 0 ? (
+        {({ found, impossible }) =>
+          found.length + impossible.length === 0 ? (
             <Empty icon={IconCircleCheck} title={t.stock.noDataIssues} />
           ) : (
-            issueTypes.map((kind) => {
-              const issues = found.filter((issue) => issue.what === kind);
-              return issues.length === 0 ? null : (
-                <Section key={kind} title={t.stock.dataIssues[kind]} hint={issues.length}>
-                  <ul className={classes.untidy} aria-label={t.stock.dataIssues[kind]}>
-                    {issues.map((issue) => (
-                      <li key={issue.asset.id}>
-                        <span className={classes.what}>
-                          <RecordLink record={issue.asset} /> <span className="muted num">{issue.asset.tag}</span>
-                        </span>
-                        {issue.other !== null && <RecordLink record={issue.other} className="muted" />}
-                        <InconsistentDates issue={issue} />
-                        <FixButton issue={issue} />
-                      </li>
-                    ))}
-                  </ul>
-                </Section>
-              );
-            })
+            <>
+              {issueTypes.map((kind) => {
+                const issues = found.filter((issue) => issue.what === kind);
+                return issues.length === 0 ? null : (
+                  <Section key={kind} title={t.stock.dataIssues[kind]} hint={issues.length}>
+                    <ul className={classes.untidy} aria-label={t.stock.dataIssues[kind]}>
+                      {issues.map((issue) => (
+                        <li key={issue.asset.id}>
+                          <span className={classes.what}>
+                            <RecordLink record={issue.asset} /> <span className="muted num">{issue.asset.tag}</span>
+                          </span>
+                          {issue.other !== null && <RecordLink record={issue.other} className="muted" />}
+                          <InconsistentDates issue={issue} />
+                          <FixButton issue={issue} />
+                        </li>
+                      ))}
+                    </ul>
+                  </Section>
+                );
+              })}
+              <ImpossibleValues values={impossible} />
+            </>
           )
         }
       </Loaded>
     </Page>
+  );
+}
+
+/** Lists the stored values of any kind of record that break their fields' bounds. Renders nothing if there are none. */
+function ImpossibleValues({ values }: { values: readonly ImpossibleValue[] }) {
+  const t = useText();
+  if (values.length === 0) return null;
+  return (
+    <Section title={t.record.impossibleValues} hint={values.length}>
+      <ul className={classes.untidy} aria-label={t.record.impossibleValues}>
+        {values.map(({ record, field, problem }) => (
+          <li key={`${record.id} ${field}`}>
+            <span className={classes.what}>
+              <RecordLink record={record} />
+            </span>
+            <span className="muted">{problem}</span>
+          </li>
+        ))}
+      </ul>
+    </Section>
   );
 }
 

@@ -3,8 +3,8 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { formatLocale } from '@/lib/i18n';
+import { formatDateTime } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
-import { RelativeTime } from '@/ui/RelativeTime';
 import { Table } from '@/ui/Table';
 import classes from './sla.module.css';
 
@@ -81,15 +81,22 @@ export function DraftImpact({ path = '', text = '', invalid, emptyHint = '', set
       {examples.length > 0 && !broken && (
         <Table
           variant="plain"
-          columns={[{ label: t.tickets.titleColumn }, { label: t.sla.currentDue }, { label: t.sla.newDue }]}
+          columns={[
+            { label: t.tickets.titleColumn },
+            { label: t.sla.movedTarget },
+            { label: t.sla.currentDue },
+            { label: t.sla.newDue },
+          ]}
           rows={examples.map((example) => ({
-            key: example.id,
+            key: `${example.id} ${example.target}`,
             cells: [
               <>
                 <span className="faint">{example.number}</span> {example.title}
               </>,
-              example.before === null ? t.sla.never : <RelativeTime at={example.before} />,
-              example.after === null ? t.sla.never : <RelativeTime at={example.after} />,
+              example.target,
+              ...[example.before, example.after].map((at) =>
+                at === null ? t.sla.never : formatDateTime(new Date(at), language),
+              ),
             ],
           }))}
         />

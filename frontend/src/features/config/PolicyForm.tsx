@@ -96,6 +96,14 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
           set('default', event.currentTarget.checked);
         }}
       />
+      <Checkbox
+        size="xs"
+        label={t.sla.newTicketsOnly}
+        checked={value['new_tickets_only'] === true}
+        onChange={(event) => {
+          set('new_tickets_only', event.currentTarget.checked);
+        }}
+      />
       <section className={classes.section} aria-label={t.sla.targets}>
         <h3 className={classes.title}>{t.sla.targets}</h3>
         <p className={classes.hint}>{t.sla.targetsHint}</p>

@@ -22,6 +22,7 @@ import { StatusBadge } from '@/ui/badges';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
+import { timeToDecide } from './timeToDecide';
 
 /** The notice deadline is highlighted when it is at most this many days away. */
 const urgentDays = 30;
@@ -111,10 +112,12 @@ function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: 
   else if (!ended)
     metrics.push({
       label: t.contracts.noticeDeadline,
-      value: `${formatIsoDay(terms.noticeUntil, language)}, ${terms.daysLeft < 0 ? t.contracts.deadlinePassed : t.contracts.daysLeft({ days: terms.daysLeft })}`,
+      value: `${formatIsoDay(terms.noticeUntil, language)}, ${timeToDecide(t, terms)}`,
       hint:
-        terms.sendBy === terms.noticeUntil ? '' : t.contracts.sendBy({ date: formatIsoDay(terms.sendBy, language) }),
-      bad: terms.daysLeft <= urgentDays,
+        terms.sendBy === terms.noticeUntil || terms.decision !== 'open'
+          ? ''
+          : t.contracts.sendBy({ date: formatIsoDay(terms.sendBy, language) }),
+      bad: terms.decision !== 'decided' && terms.daysLeft <= urgentDays,
     });
   metrics.push({ label: t.contracts.endsOn, value: formatIsoDay(terms.end, language) });
   if (!ended && terms.noticeGiven === undefined)

@@ -20,6 +20,7 @@ import { Empty, Loaded } from '@/ui/states';
 import { Select } from '@/ui/inputs/Select';
 import classes from './contract.module.css';
 import { ContractNav } from './ContractNav';
+import { timeToDecide } from './timeToDecide';
 
 const dayRanges = ['30', '90', '180', '365'];
 const defaultDays = '90';
@@ -99,7 +100,7 @@ function RenewalsTable({ list }: { list: ExpiryList }) {
       <RecordLink key="name" record={expiry.record} />,
       formatIsoDay(expiry.on, language),
       expiry.noticeUntil === undefined ? '' : formatIsoDay(expiry.noticeUntil, language),
-      expiry.daysLeft < 0 ? c.deadlinePassed : c.daysLeft({ days: expiry.daysLeft }),
+      timeToDecide(t, expiry),
       expiry.owner === null ? '' : <PersonName key="owner" name={expiry.owner.title ?? ''} />,
       formatAmount(expiry.cost, language, expiry.currency),
     ],

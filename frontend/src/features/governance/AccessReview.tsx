@@ -78,7 +78,7 @@ export function AccessReview({ record }: SectionProps) {
             <div className={shared.wide}>
               <RecordLink record={access}>{access.title}</RecordLink>
               <div className="muted">
-                {t.term(access.statusLabel ?? '')} · {reviewer || t.governance.noReviewer}
+                {[t.term(access.statusLabel ?? ''), reviewer || t.governance.noReviewer].filter(Boolean).join(' · ')}
               </div>
               {may && answer === 'change' ? (
                 <TextInput

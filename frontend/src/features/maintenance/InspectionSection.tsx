@@ -29,7 +29,8 @@ export function InspectionSection({ record, edits }: SectionProps) {
     queryFn: loaderOf('/inspections/{id}', { path: { id } }),
   });
   if (data === undefined) return null;
-  const isOpen = fieldNamed(record, 'status')?.value !== 'cancelled' && data.reports.length === 0;
+  const isOpen =
+    fieldNamed(record, 'status')?.value !== 'cancelled' && data.reports.every(({ superseded }) => superseded === true);
   const hasDraft = (readDraft(draftKeyOf(id)) ?? null) !== null;
   return (
     <>
@@ -69,7 +70,7 @@ function Report({ report }: { report: InspectionReport }) {
   const { item, answer, limits, result } = t.maintenance;
   return (
     <Section
-      title={t.maintenance.results}
+      title={report.superseded === true ? t.maintenance.supersededResults : t.maintenance.results}
       hint={t.maintenance.reportBy({ name, time: formatDateTime(new Date(report.at), language) })}
     >
       <Table

@@ -13,6 +13,8 @@ interface DiscrepancyRowProps {
   line: Discrepancy;
   /** Whether this is the row that F2 fixes. */
   chosen: boolean;
+  /** Whether the stock-take is complete, so that the row has no buttons. */
+  isReadOnly: boolean;
   fix: () => void;
   /** Discards a misread code, or marks a missing device as lost. */
   remove: () => void;
@@ -22,7 +24,7 @@ interface DiscrepancyRowProps {
  * One difference between the stock-take and the asset records. Its main button calls `fix`; a second one calls `remove` to mark a missing
  * asset as lost or to discard a misread code. A `chosen` row scrolls into view.
  */
-export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProps) {
+export function DiscrepancyRow({ line, chosen, isReadOnly, fix, remove }: DiscrepancyRowProps) {
   const t = useText();
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
@@ -45,7 +47,7 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
         <AssetSummary asset={line.asset} />
       )}
       {chosen && <Kbd size="xs">F2</Kbd>}
-      {line.outcome === 'missing' && (
+      {line.outcome === 'missing' && !isReadOnly && (
         <Button
           size="sm"
           variant="subtle"
@@ -56,10 +58,12 @@ export function DiscrepancyRow({ line, chosen, fix, remove }: DiscrepancyRowProp
           {t.stock.markLost}
         </Button>
       )}
-      <Button size="sm" variant="default" onClick={fix}>
-        {fixLabels[line.outcome]}
-      </Button>
-      {line.outcome === 'unknown' && (
+      {!isReadOnly && (
+        <Button size="sm" variant="default" onClick={fix}>
+          {fixLabels[line.outcome]}
+        </Button>
+      )}
+      {line.outcome === 'unknown' && !isReadOnly && (
         <IconButton size={36} aria-label={t.stock.misread({ code: line.code.code })} onClick={remove}>
           <IconX size={18} stroke={1.5} />
         </IconButton>

@@ -11,8 +11,10 @@ import { queries } from '@/bridge/queries';
 import { siteZone } from '@/lib/zone';
 import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
+import { useMay } from '@/state/metadata';
 import { toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
+import { FinishedNotice } from '@/records/FinishedNotice';
 import { LoadedRecord } from '@/records/LoadedRecord';
 import { Empty } from '@/ui/states';
 import { useToastWithUndo } from '@/records/useUndo';
@@ -22,6 +24,7 @@ import { LastScan } from '@/entities/stock/LastScan';
 import { Form, useForm } from '@/ui/Form';
 import { NewDevice } from './NewDevice';
 import { ExportStocktake } from './ExportStocktake';
+import { ReopenStocktake } from './ReopenStocktake';
 import { ConfirmedAssets } from './ConfirmedAssets';
 import classes from './stock.module.css';
 import { fixMutations, type Discrepancy, listDiscrepancies, retireAsLost, type Outcome } from './discrepancies';
@@ -39,7 +42,7 @@ const hasKeyboard = () => !window.matchMedia('(pointer: coarse)').matches;
 
 /**
  * Records scans from the input or camera, and lists the discrepancies and the loaned and confirmed assets. Fixing a discrepancy updates an
- * asset, retires it as lost, or creates one for an unknown code. The stock-take can be exported, resumed or finished; finishing closes
+ * asset, retires it as lost, or creates one for an unknown code. The stock-take can be exported, reopened or finished; finishing closes
  * every open round (one person's pass through the location).
  */
 function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) {
@@ -51,6 +54,9 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
   const [last, setLast] = useState<ScanResult | null>(null);
   const [chosen, setChosen] = useState('');
   const [adding, setAdding] = useState<string | null>(null);
+  const [isCompleting, setCompleting] = useState(false);
+  const [isReopening, setReopening] = useState(false);
+  const mayReopen = useMay('finished.reopen');
   const discrepancies = listDiscrepancies(stocktake);
   const openRounds = stocktake.rounds.filter((round) => round.open);
   const isOpen = openRounds.length > 0;
@@ -79,8 +85,10 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       const result = await bulkEdit(client, { records }, { action: 'edit', changes });
       if (result.changed > 0) toastWithUndo(successMessage, result);
       toastRefusals(result);
+      return result.changed > 0;
     } catch (error) {
       toastError(error);
+      return false;
     }
   };
   const resolve = async (line: Discrepancy) => {
@@ -117,14 +125,21 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
     setLast(null);
     focusScanInput();
   };
-  const setStatus = (to: 'finished' | 'going_on') => {
-    const rounds = to === 'finished' ? openRounds.map((round) => round.id) : [id];
-    return editRecords(
-      rounds,
-      [{ op: 'transition', to, from: '', with: {} }],
-      to === 'finished' ? t.stock.isFinished : t.stock.resume,
-    );
+  const complete = async () => {
+    setCompleting(true);
+    const rounds = openRounds.map((round) => round.id);
+    await editRecords(rounds, [{ op: 'transition', to: 'finished', from: '', with: {} }], t.stock.isFinished);
+    await refresh();
+    setLast(null);
+    setChosen('');
+    setCompleting(false);
   };
+  const reopen = (reason: string) =>
+    editRecords(
+      [id],
+      [{ op: 'transition', to: 'going_on', from: '', with: { reopen_reason: reason } }],
+      t.stock.reopened,
+    );
   const onKeyDown = (event: KeyboardEvent) => {
     const at = discrepancies.findIndex((line) => line.key === chosen);
     const line = discrepancies[at];
@@ -143,9 +158,21 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       actions={
         <>
           <ExportStocktake id={id} location={stocktake.place} />
-          <Button variant="default" onClick={() => void setStatus(isOpen ? 'finished' : 'going_on')}>
-            {isOpen ? t.stock.finish : t.stock.resume}
-          </Button>
+          {isOpen && (
+            <Button variant="default" loading={isCompleting} onClick={() => void complete()}>
+              {t.stock.finish}
+            </Button>
+          )}
+          {!isOpen && mayReopen && (
+            <Button
+              variant="default"
+              onClick={() => {
+                setReopening(true);
+              }}
+            >
+              {t.stock.resume}
+            </Button>
+          )}
         </>
       }
     >
@@ -168,7 +195,11 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
           <Camera onCode={(read) => void scan({ code: read })} />
         </Form>
       ) : (
-        <p className="muted">{t.stock.isFinished}</p>
+        <FinishedNotice finished={stocktake.finished} />
+      )}
+      {isCompleting && <p role="status">{t.stock.completing({ count: stocktake.expected })}</p>}
+      {stocktake.lateScans !== undefined && (
+        <p className="muted">{t.stock.lateScans({ count: stocktake.lateScans })}</p>
       )}
       <LastScan scanned={last} />
       {stocktake.rounds.length > 1 && (
@@ -194,6 +225,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
                   key={line.key}
                   line={line}
                   chosen={line.key === chosen}
+                  isReadOnly={!isOpen}
                   fix={() => void resolve(line)}
                   remove={() => void remove(line)}
                 />
@@ -218,6 +250,14 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
         </section>
       )}
       <ConfirmedAssets found={stocktake.found} />
+      {isReopening && (
+        <ReopenStocktake
+          reopen={reopen}
+          close={() => {
+            setReopening(false);
+          }}
+        />
+      )}
       {adding !== null && (
         <NewDevice
           code={adding}

@@ -108,6 +108,7 @@ const remedies: Readonly<Record<keyof Catalogue['errorCodes'], Remedy>> = {
   applied_meanwhile: 'understood',
   dismissed_meanwhile: 'understood',
   erased: 'understood',
+  finished: 'understood',
   nothing_to_remove: 'understood',
   field_missing: 'again',
   not_mergeable: 'understood',

@@ -1582,6 +1582,7 @@ export interface Messages {
     more: (values: { count: number }) => string;
     number: string;
     renewQuestion: string;
+    decided: string;
   };
   correspondence: {
     to: string;
@@ -2267,6 +2268,7 @@ export interface Messages {
     staff_alert: string;
     sign_in_code_wrong: string;
     paging: string;
+    finished: string;
   };
   errors: {
     unreachable: string;
@@ -4304,6 +4306,7 @@ export interface Messages {
     meterHelp: string;
     leadHelp: string;
     teamHelp: string;
+    supersededResults: string;
   };
   majorIncidents: {
     headingHint: string;
@@ -4367,6 +4370,7 @@ export interface Messages {
     people: string;
     hint: string;
     outsiders: (values: { count: number; names: string; team: string }) => string;
+    notifies: (values: { names: string }) => string;
   };
   monitoring: {
     title: string;
@@ -4801,6 +4805,7 @@ export interface Messages {
     adopt_credential: string;
     check_release: string;
     check_exercise: string;
+    store_result: string;
   };
   pdf: {
     save: string;
@@ -5236,6 +5241,7 @@ export interface Messages {
     toProblem: string;
     toIncident: (values: { title: string }) => string;
     message: string;
+    assigneesTold: string;
   };
   record: {
     alertCounted: string;
@@ -5267,6 +5273,10 @@ export interface Messages {
     valueKept: string;
     personJoined: (values: { device: string; person: string }) => string;
     deviceJoined: (values: { device: string }) => string;
+    finishedBy: (values: { name: string; time: string }) => string;
+    finishedAt: (values: { time: string }) => string;
+    fixedAt: (values: { time: string }) => string;
+    impossibleValues: string;
   };
   recordMerge: {
     compare: string;
@@ -6314,6 +6324,8 @@ export interface Messages {
     atRisk: string;
     atRiskHint: string;
     ticketsAtRisk: (values: { count: number }) => string;
+    newTicketsOnly: string;
+    movedTarget: string;
   };
   soa: {
     title: string;
@@ -6600,6 +6612,10 @@ export interface Messages {
     firstLabel: string;
     firstLabelHint: string;
     print: string;
+    reopened: string;
+    reopenHint: string;
+    completing: (values: { count: number }) => string;
+    lateScans: (values: { count: number }) => string;
   };
   sync: {
     title: string;
@@ -6935,6 +6951,7 @@ export interface Messages {
     attachmentCount: (values: { count: number }) => string;
     parkedEditTitle: string;
     resolutionFromReply: string;
+    suggestionChosen: string;
   };
   ticketMerge: {
     open: string;

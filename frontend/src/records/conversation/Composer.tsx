@@ -26,8 +26,8 @@ import { SegmentedControl } from '@/ui/SegmentedControl';
 import { InsertPictureButton } from '../editor/InsertPictureButton';
 import { MarkdownInput } from '../editor/MarkdownInput';
 import type { Completion, TextBox } from '../editor/textBox';
-import { mentionMutations, mentionsIn, useMentions } from './mentions';
-import { MentionWarning } from './MentionWarning';
+import { fetchMentionsOf, mentionMutations, useMentions, useMentionsOf } from './mentions';
+import { MentionNotice } from './MentionNotice';
 import { Presence } from './Presence';
 import { useCannedResponses } from './CannedResponses';
 import classes from './conversation.module.css';
@@ -193,10 +193,11 @@ export function Composer({
       const setsStatus = transition.length > 0;
       // The chosen status replaces that of a canned response.
       const along = (draft.along?.changes ?? []).filter(({ op }) => op !== 'transition' || !setsStatus);
+      const mentioned = await fetchMentionsOf(client, draft.text, draft.mentions ?? []);
       const updated = await saveEntry(
         kind,
         { text: outgoing.text, item: draft.item, files: files.included.map(({ item }) => item) },
-        [...along, ...mentionMutations(draft.text, draft.mentions ?? []), ...transition],
+        [...along, ...mentionMutations(mentioned), ...transition],
         outgoing,
         setsStatus,
       );
@@ -231,6 +232,7 @@ export function Composer({
   const mentionSuggestions = useMentions(lineBeforeCaret, (length, mention) => {
     setDraft({ ...complete(length, { text: `@${mention.name} ` }), mentions: [...(draft.mentions ?? []), mention] });
   });
+  const mentions = useMentionsOf(draft.text, draft.mentions ?? []);
   const add = (more: string) => {
     setDraft(withParagraph(draft, more));
     setAdditions(additions + 1);
@@ -329,7 +331,7 @@ export function Composer({
       <Presence id={id} text={draft.text} />
       {cannedResponses.list}
       {mentionSuggestions.list}
-      <MentionWarning team={restrictedTo?.id ?? ''} mentions={mentionsIn(draft.text, draft.mentions ?? [])} />
+      <MentionNotice team={restrictedTo?.id ?? ''} mentions={mentions} />
       {draft.along !== undefined && (
         <div className="wrappingRow">
           <span className={classes.composerHint}>{t.ticket.alsoApplies({ edits: draft.along.says.join(' · ') })}</span>

@@ -3,7 +3,7 @@ import { idAfterInput, newId } from '@/lib/ids';
 import { withAttachedPictures } from '@/lib/pictures';
 import { hasKeys } from '@/lib/hasKeys';
 import { draftsOf, dropDraft, readDraft, unsentText, writeDraft } from '@/state/drafts';
-import type { Mention } from './mentions';
+import type { Mention } from './typedMentions';
 import type { DraftFile } from './useDraftFiles';
 
 /** What the composer writes: a reply, an internal note, or an email in one of a ticket's side conversations. */

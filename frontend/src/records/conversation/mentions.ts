@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { type QueryClient, useQueries, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import type { RecordView } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
@@ -7,20 +7,17 @@ import { queries } from '@/bridge/queries';
 import { containsText } from '@/lib/collation';
 import { useText } from '@/state/language';
 import { useMyself } from '@/state/metadata';
-import { escapeInline } from '@/lib/literalText';
 import { pickerFilter } from '../fields/refOptions';
+import { type Mention, searchesFor, withTypedMentions } from './typedMentions';
 import { type SuggestionList, useSuggestions } from './useSuggestions';
-
-/** A person who is mentioned in a reply or note. */
-export interface Mention {
-  id: string;
-  name: string;
-}
 
 /** Matches up to three words of a name after an "@" at the end of the text. */
 const triggerPattern = /(?<!\S)@([^\s@]{0,40}(?: [^\s@]+){0,2})$/;
 
 const maxSuggestions = 8;
+
+const peopleQuery = (q: string) =>
+  queries.list('person', { q, sort: 'title', limit: maxSuggestions, ...pickerFilter('person', q) });
 
 /**
  * Returns a list of people who match the name after an "@" at the end of the text, and its key handler. Choosing one calls `onSelect` with
@@ -30,10 +27,7 @@ export function useMentions(text: string, onSelect: (length: number, mention: Me
   const t = useText();
   const match = triggerPattern.exec(text);
   const q = match?.[1] ?? '';
-  const { data, isPlaceholderData } = useQuery({
-    ...queries.list('person', { q, sort: 'title', limit: maxSuggestions, ...pickerFilter('person', q) }),
-    enabled: match !== null,
-  });
+  const { data, isPlaceholderData } = useQuery({ ...peopleQuery(q), enabled: match !== null });
   // Until the search returns, the rows belong to an earlier text, and Enter must not mention someone whom the current text rules out.
   const fits = ({ title }: { title: string }) => !isPlaceholderData || containsText(title, q);
   const people = match === null ? [] : (data?.rows ?? []).filter(fits);
@@ -48,19 +42,37 @@ export function useMentions(text: string, onSelect: (length: number, mention: Me
         onSelect(q.length + 1, { id: person.id, name: person.title });
       },
     })),
+    /^\S/.test(q),
   );
 }
 
-/** Returns the mentions that are still in the text, one for each person. */
-export const mentionsIn = (text: string, mentions: readonly Mention[]): Mention[] => [
-  ...new Map(
-    mentions.filter(({ name }) => text.includes(`@${escapeInline(name)}`)).map((one) => [one.id, one]),
-  ).values(),
-];
+/** Returns the mentions of a text: those that were picked, and those that were typed in full. */
+export function useMentionsOf(text: string, picked: readonly Mention[]): Mention[] {
+  const results = useQueries({ queries: searchesFor(text).map(peopleQuery) });
+  return withTypedMentions(
+    text,
+    picked,
+    results.flatMap(({ data }) => data?.rows ?? []),
+  );
+}
 
-/** Returns the mutations that record the mentions. Mentions that were deleted from the text are skipped. */
-export function mentionMutations(text: string, mentions: readonly Mention[]): Mutation[] {
-  return mentionsIn(text, mentions).map(({ id }) => ({ op: 'add', field: 'mentioned', value: id }));
+/** Like useMentionsOf, but waits for the searches. One that fails must not keep the text from being saved. */
+export async function fetchMentionsOf(
+  client: QueryClient,
+  text: string,
+  picked: readonly Mention[],
+): Promise<Mention[]> {
+  const results = await Promise.allSettled(searchesFor(text).map((q) => client.fetchQuery(peopleQuery(q))));
+  return withTypedMentions(
+    text,
+    picked,
+    results.flatMap((result) => (result.status === 'fulfilled' ? result.value.rows : [])),
+  );
+}
+
+/** Returns the mutations that record the mentions. */
+export function mentionMutations(mentions: readonly Mention[]): Mutation[] {
+  return mentions.map(({ id }) => ({ op: 'add', field: 'mentioned', value: id }));
 }
 
 /**

@@ -17,17 +17,25 @@ export interface TextSuggestion {
 }
 
 /**
- * Returns an autocomplete list and a key handler for its text field, which reports whether it handled the key. Any trigger can also be
- * literal text, as in "dir /a", so Enter and Tab insert only a suggestion that the user has moved to, beginning with the down arrow.
+ * Returns an autocomplete list and a key handler for its text field, which reports whether it handled the key. A trigger can also be
+ * literal text, as in "dir /a", so Enter and Tab insert only a suggestion that the user has moved to, unless the first is preselected.
  * Escape hides the list until the text changes. The list is null without suggestions.
  */
-export function useSuggestions(text: string, label: string, suggestions: readonly TextSuggestion[]): SuggestionList {
+export function useSuggestions(
+  text: string,
+  label: string,
+  suggestions: readonly TextSuggestion[],
+  preselectsFirst = false,
+): SuggestionList {
   const t = useText();
   const [marked, setMarked] = useState<{ text: string; key: string | undefined }>();
   if (marked !== undefined && marked.text !== text) setMarked(undefined);
   const [dismissedText, setDismissedText] = useState('');
   if (dismissedText === text || suggestions.length === 0) return { list: null, onKey: () => false };
-  const active = suggestions.findIndex(({ key }) => key === marked?.key);
+  const active = Math.max(
+    suggestions.findIndex(({ key }) => key === marked?.key),
+    preselectsFirst ? 0 : -1,
+  );
   const choose = (suggestion: TextSuggestion | undefined) => {
     if (suggestion === undefined) return;
     setMarked(undefined);
@@ -58,7 +66,7 @@ export function useSuggestions(text: string, label: string, suggestions: readonl
             </div>
           ))}
         </div>
-        <span className={classes.composerHint}>{t.ticket.suggestionKeys}</span>
+        <span className={classes.composerHint}>{active < 0 ? t.ticket.suggestionKeys : t.ticket.suggestionChosen}</span>
       </>
     ),
     onKey: (event) => {

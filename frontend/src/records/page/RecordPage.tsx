@@ -17,6 +17,8 @@ import { History } from './History';
 import type { RouteTarget } from '../feature';
 import { useKind, useKindConfig } from '../kinds';
 import { numberOf } from '../links';
+import { FinishedNotice } from '../FinishedNotice';
+import { ImpossibleValuesNotice } from '../ImpossibleValuesNotice';
 import { IncompleteNotice } from '../IncompleteNotice';
 import { RemovedFields } from '../RemovedFields';
 import { DoubleWorkNotices } from './DoubleWorkCard';
@@ -86,7 +88,8 @@ export function RecordPage({
   children,
 }: RecordPageProps) {
   const t = useText();
-  const isArchivable = useKindConfig(record.kind)?.permanent !== true;
+  const isFinished = record.finished !== undefined;
+  const isArchivable = useKindConfig(record.kind)?.permanent !== true && (!isFinished || record.archived);
   const navigate = useNavigate();
   const { edits, ask, dialog } = useRetirement(record);
   const number = numberOf(record);
@@ -126,7 +129,7 @@ export function RecordPage({
           <span className="faint">
             {t.tickets.changed} <RelativeTime at={record.changedAt} />
           </span>
-          {mayEdit && <MacroButton record={record} />}
+          {mayEdit && !isFinished && <MacroButton record={record} />}
           <MoreActions>
             {mayEdit && <RestrictButton record={record} />}
             {mayEdit && PageActions !== undefined && <PageActions record={record} />}
@@ -161,7 +164,9 @@ export function RecordPage({
             )}
             <UpdateRequired record={record} />
             <RemovedFields record={record} />
+            <FinishedNotice finished={record.finished} />
             <IncompleteNotice record={record} />
+            <ImpossibleValuesNotice record={record} />
             <DoubleWorkNotices id={record.id} />
             {isMergeable && <MergedRecords id={record.id} mayEdit={mayEdit} />}
             {isRetired && (

@@ -1,3 +1,4 @@
+import { Checkbox } from '@mantine/core';
 import type { ProblemFixEffect } from '@/bridge/api.gen';
 import type { Values } from '@/bridge/types';
 import { useText } from '@/state/language';
@@ -5,34 +6,43 @@ import { isFieldApplicable } from '@/state/fieldConditions';
 import classes from './LinkedIncidentsNotice.module.css';
 import { numberOf } from '../links';
 
+interface LinkedIncidentsNoticeProps {
+  effect: ProblemFixEffect;
+  values: Values;
+  /** the ids of the incidents that are resolved with the problem */
+  included: string[];
+  onChange: (included: string[]) => void;
+}
+
 /**
- * Previews what resolving a problem does to its open incidents: which are resolved with it, whose requesters will read
- * the resolution, and which stay open. Hidden unless the transition form's `values` meet the effect's conditions.
+ * Lets the user choose which open incidents are resolved with a problem, and shows whose requesters will read the resolution. Hidden
+ * unless the transition form's `values` meet the effect's conditions.
  */
-export function LinkedIncidentsNotice({ effect, values }: { effect: ProblemFixEffect; values: Values }) {
+export function LinkedIncidentsNotice({ effect, values, included, onChange }: LinkedIncidentsNoticeProps) {
   const t = useText();
   if (!isFieldApplicable(effect.when, values)) return null;
+  const choices = [...effect.solved, ...effect.optional];
+  const others = effect.open.filter(({ id }) => !choices.some(({ incident }) => incident.id === id));
   return (
     <div className={classes.freed}>
-      {effect.solved.length > 0 && (
-        <section>
-          <p className="muted">{t.problems.alsoResolved}</p>
+      {choices.length > 0 && (
+        <Checkbox.Group label={t.problems.alsoResolved} value={included} onChange={onChange}>
           <ul>
-            {effect.solved.map(({ incident, caller }) => (
+            {choices.map(({ incident, caller }) => (
               <li key={incident.id}>
-                <span className="num muted">{numberOf(incident)}</span>
+                <Checkbox size="xs" className="num" value={incident.id} label={numberOf(incident)} />
                 <span className="ellipsis">{incident.title}</span>
                 <span>{caller}</span>
               </li>
             ))}
           </ul>
-        </section>
+        </Checkbox.Group>
       )}
-      {effect.open.length > 0 && (
+      {others.length > 0 && (
         <section>
           <p className="muted">{t.problems.staysOpen}</p>
           <ul>
-            {effect.open.map((incident) => (
+            {others.map((incident) => (
               <li key={incident.id}>
                 <span className="num muted">{numberOf(incident)}</span>
                 <span className="ellipsis">{incident.title}</span>
@@ -42,6 +52,7 @@ export function LinkedIncidentsNotice({ effect, values }: { effect: ProblemFixEf
           </ul>
         </section>
       )}
+      {included.length < choices.length + others.length && <p className="muted">{t.problems.assigneesTold}</p>}
     </div>
   );
 }

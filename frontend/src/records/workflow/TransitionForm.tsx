@@ -62,6 +62,7 @@ export function TransitionForm({ record, from, next, edits, reply = '', close }:
   const [stored, setValues, dropDraft] = useDraft<Values>(`${record.id}/to-${next.to}`, initial, isValues);
   const [hasEditedResolution, setEditedResolution] = useState(false);
   const [successor, setSuccessor] = useState<Successor>(null);
+  const [included, setIncluded] = useState(next.frees?.solved.map(({ incident }) => incident.id));
   const showsSuggestion = suggested !== '' && !hasEditedResolution && rawText(stored[resolutionField]) === '';
   const values = showsSuggestion ? { ...stored, [resolutionField]: suggested } : stored;
   const categoryTeam = useCategoryTeam(record.kind, restrictingCategory(record, rawText(values['category'])));
@@ -82,7 +83,8 @@ export function TransitionForm({ record, from, next, edits, reply = '', close }:
         ([name, value]) => (value ?? '') !== '' && !hidden.some((field) => field.name === name),
       ),
     );
-    const changes = withSuccessors([{ op: 'transition', to: next.to, from, with: filledValues }], {
+    const includes = included === undefined ? {} : { includes: included };
+    const changes = withSuccessors([{ op: 'transition', to: next.to, from, with: filledValues, ...includes }], {
       [record.id]: successor,
     });
     // Undo would neither lift a restriction nor take work back from a successor.
@@ -142,7 +144,9 @@ export function TransitionForm({ record, from, next, edits, reply = '', close }:
       )}
       {unread.warning}
       <CategoryWarning team={categoryTeam} />
-      {next.frees !== undefined && <LinkedIncidentsNotice effect={next.frees} values={values} />}
+      {next.frees !== undefined && (
+        <LinkedIncidentsNotice effect={next.frees} values={values} included={included ?? []} onChange={setIncluded} />
+      )}
     </FormDialog>
   );
 }
