@@ -46,7 +46,8 @@ func checkBounds(v *Services, before *record.State, draft *record.Draft) error {
 	}
 	refusal := func(message i18n.Text) error { return fault.New(fault.Invalid, "api.validateInput", message) }
 	for _, violation := range boundsOf(v, kind, draft.Space, after).Violations() {
-		if slices.ContainsFunc(violation.Fields, isEntered) {
+		if field, _ := kind.Field(violation.Fields[0]); slices.ContainsFunc(violation.Fields, isEntered) &&
+			!v.IsReadOnly(kind.Name, field) {
 			return refusal(violation.Message)
 		}
 	}

@@ -108,6 +108,9 @@ func (se *Services) RecordView(state *record.State) RecordView {
 			continue
 		}
 		field := se.shownField(state, definition.Name)
+		if definition.Name == trait.FieldClosedAt && len(state.Shown(trait.FieldReopenReason)) > 0 && view.Finished == nil {
+			field = record.Field{} // it has been reopened
+		}
 		shown := se.fieldView(state.Kind, definition, &field)
 		if view.Finished != nil && definition.Rule != record.RuleState && !se.Desk.IsOpenWhenFinal(state, definition.Name) {
 			shown.ReadOnly = true

@@ -15,9 +15,11 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/access"
 	changeservice "holdfast/backend/itsm/change/service"
 	"holdfast/backend/itsm/connection"
+	"holdfast/backend/itsm/contract"
 	"holdfast/backend/itsm/directory"
 	"holdfast/backend/itsm/finance"
 	"holdfast/backend/itsm/governance"
@@ -32,6 +34,7 @@ import (
 type genericClient struct {
 	kinds []site.KindDetail
 	pairs map[string][2]string // two ids per kind, for use as the values of reference fields
+	rates int
 }
 
 // constrainedValues holds two valid values for each field that does not accept every value of its type.
@@ -48,6 +51,7 @@ var constrainedValues = map[string][2]string{
 	governance.FieldAwareAt:      {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
 	maintenance.FieldMin:         {"1", "2"},
 	maintenance.FieldMax:         {"8", "9"},
+	contract.FieldRenewal:        {"ends", "quarter"}, // these need no term
 
 	connection.FieldTenant:       {"one.example", "two.example"},
 	connection.FieldClient:       {"11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-222222222222"},
@@ -80,9 +84,19 @@ func (c *genericClient) sampleValue(t *testing.T, p *apptest.App, field site.Fie
 	case record.TypeInteger, record.TypeMoney:
 		return which + 5 // the shortest idle timeout
 	case record.TypeInstant: // in the future, or the leader would expire the record and add a third value to the conflict
-		return time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, 30+which).Format(time.RFC3339)
+		return time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, 30+2*startsBefore(field.Name)+which).Format(time.RFC3339)
 	}
 	return map[string]any{"text": []string{"one", "two"}[which]}
+}
+
+// startsBefore returns how many dates must precede that of a field, in any kind.
+func startsBefore(name string) (count int) {
+	for _, kind := range itsm.Kinds() {
+		if field, _ := kind.Field(name); field.Start != "" {
+			count = max(count, 1+startsBefore(field.Start))
+		}
+	}
+	return count
 }
 
 // blindEdit returns the operations that set a field as if none of its current values had been seen.
@@ -123,6 +137,10 @@ func (c *genericClient) create(t *testing.T, p *apptest.App, name string, which 
 		if slices.Contains(kind.Asked, field.Name) {
 			fields[field.Name] = c.sampleValue(t, p, field, which)
 		}
+	}
+	if name == finance.KindRate || name == finance.KindLabourRate { // only one can begin on a day
+		c.rates++
+		fields[finance.FieldFrom] = p.Clock.Day(-c.rates)
 	}
 	return apptest.Post[site.RecordView](t, p, "/records/"+name, map[string]any{"fields": fields}).ID
 }

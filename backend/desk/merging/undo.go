@@ -315,7 +315,6 @@ func reversal(d *desk.Desk, state *record.State, rows []record.Change, edits []r
 		switch _, known := before[at]; {
 		case !defined || !desk.IsMergedField(&field), row.From.Equal(row.To) &&
 			!row.To.IsErased(), desk.KeepsMeaning(row.Author, row.Action) && at.element == "":
-		case row.Action == record.ActionRedact && !state.Shown(row.Field).IsErased(): // it has spared the current value
 		case !slices.Contains(edits, row.Edit):
 			delete(before, at)
 		case !known:

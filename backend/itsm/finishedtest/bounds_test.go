@@ -132,4 +132,6 @@ func TestRelationsBetweenFieldsAreChecked(t *testing.T) {
 	} {
 		o.AssertRefused(t, "/records/"+c.kind, object{"fields": c.fields}, c.want)
 	}
+	priced := o.Create(t, "asset", object{"name": "C", "class": "laptop", "price": 9950})
+	o.AssertRefused(t, "/records/"+priced+"/changes", apptest.EditBody(set("currency", "JPY")), "cannot have decimals in JPY")
 }

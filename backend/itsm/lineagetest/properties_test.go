@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -152,7 +153,9 @@ func (x *trial) undoSeparates(r *reader, after view) {
 		isOld := max(f.of.round, f.shows.round) < x.lastMerge.round
 		namesMerge := f.place == history || f.of.on == nil && (f.shows.on == nil || f.shows.label == "title")
 		isOnReceipt := f.of.isReturned || f.shows.isReturned // which names the asset that was checked in
-		if isOld && !namesMerge && !isOnReceipt && !x.beforeMerge[f] && !r.isInConflict(f.shows) {
+		// A value that the merge took across an erasure became a note, and a withdrawn note keeps its text.
+		isInNote := f.shows.label == "value" && r.current(f.of).text(x.value) == record.Removed
+		if isOld && !namesMerge && !isOnReceipt && !isInNote && !x.beforeMerge[f] && !r.isInConflict(f.shows) {
 			x.violate("left behind: "+f.topic(), "%v", f)
 		}
 	}

@@ -47,14 +47,14 @@ func TestAnAmountAndAConcurrentCurrencyAreOneConflict(t *testing.T) {
 		first, second edits
 		kept, applied string
 	}{
-		{edits{{"currency": "JPY"}}, edits{{"price": 200}}, "100 10 JPY", "200 10 EUR"},
-		{edits{{"price": 200}}, edits{{"currency": "JPY"}}, "200 10 EUR", "100 10 JPY"},
-		{edits{{"price": 200, "currency": "GBP"}}, edits{{"price": 300, "currency": "JPY"}}, "200 10 GBP", "300 10 JPY"},
-		{edits{{"rest_value": 20, "currency": "GBP"}}, edits{{"price": 300}, {"currency": "JPY"}}, "100 20 GBP", "300 10 JPY"},
-		{edits{{"price": 200}}, edits{{"currency": "JPY"}, {"price": 300}}, "200 10 EUR", "300 10 JPY"},
+		{edits{{"currency": "CHF"}}, edits{{"price": 200}}, "100 10 CHF", "200 10 EUR"},
+		{edits{{"price": 200}}, edits{{"currency": "CHF"}}, "200 10 EUR", "100 10 CHF"},
+		{edits{{"price": 200, "currency": "GBP"}}, edits{{"price": 300, "currency": "CHF"}}, "200 10 GBP", "300 10 CHF"},
+		{edits{{"rest_value": 20, "currency": "GBP"}}, edits{{"price": 300}, {"currency": "CHF"}}, "100 20 GBP", "300 10 CHF"},
+		{edits{{"price": 200}}, edits{{"currency": "CHF"}, {"price": 300}}, "200 10 EUR", "300 10 CHF"},
 		{edits{{"price": 200}}, edits{{"rest_value": 20}}, "200 20 EUR", ""},
-		{edits{{"currency": "JPY"}}, edits{{"currency": "JPY"}, {"price": 300}}, "300 10 JPY", ""},
-		{nil, edits{{"price": 200}, {"currency": "JPY"}, {"price": 300}}, "300 10 JPY", ""},
+		{edits{{"currency": "CHF"}}, edits{{"currency": "CHF"}, {"price": 300}}, "300 10 CHF", ""},
+		{nil, edits{{"price": 200}, {"currency": "CHF"}, {"price": 300}}, "300 10 CHF", ""},
 	} {
 		id := w.asset(t, "A", 100, 10, nil)
 		w.apart(t, ben, func() {

@@ -36,6 +36,12 @@ func (r Record) Violations() (found []Violation) {
 		if message := r.numberProblem(field); !message.IsZero() {
 			found = append(found, Violation{[]string{field.Name}, message})
 		}
+		if field.Type == record.TypeMoney && r.Value(field.Name).AsInteger()%money.Unit(r.Currency) != 0 {
+			found = append(found, Violation{[]string{field.Name, record.FieldCurrency}, i18n.T(
+				"bounds.decimals", "“{{.field}}” cannot have decimals in {{.currency}}. Enter a whole amount.",
+				"field", i18n.Term(field.Label), "currency", r.Currency,
+			)})
+		}
 		if field.Start != "" && r.isReversed(field) {
 			found = append(found, Violation{[]string{field.Name, field.Start}, i18n.T(
 				"bounds.reversed", "“{{.end}}” cannot be before “{{.start}}”. Correct one of the two.",
@@ -69,11 +75,6 @@ func (r Record) numberProblem(field *record.Definition) i18n.Text {
 	number, label := r.Value(field.Name).AsInteger(), i18n.Term(field.Label)
 	lowest, highest, isBounded := Range(field)
 	switch {
-	case field.Type == record.TypeMoney && number%money.Unit(r.Currency) != 0:
-		return i18n.T(
-			"bounds.decimals", "“{{.field}}” cannot have decimals in {{.currency}}. Enter a whole amount.",
-			"field", label, "currency", r.Currency,
-		)
 	case !isBounded || lowest <= number && number <= highest:
 		return i18n.Text{}
 	case field.Max == 0:

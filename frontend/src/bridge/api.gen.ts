@@ -17066,10 +17066,12 @@ export interface components {
              * @description the devices expected at this location
              */
             expected: number;
-            /** @description present once all rounds are completed */
+            /** @description present once it is completed */
             finished?: components["schemas"]["FinishedView"];
             /** @description seen at their recorded location */
             found: components["schemas"]["CountedAssets"];
+            /** @description the round that completed it, and by which it is reopened */
+            lastRound?: string;
             /**
              * Format: int64
              * @description the assets that were scanned after the completion, and do not count

@@ -11,7 +11,7 @@ import (
 )
 
 func TestACompletedStocktakeKeepsItsResult(t *testing.T) {
-	ana, ben, _ := apptest.NewOffice(t)
+	ana, ben, cem := apptest.NewOffice(t)
 	round := ana.Create(t, "stocktake", apptest.Fields{"location": "Store"})
 	var assets [8]string
 	for i := range assets {
@@ -21,9 +21,11 @@ func TestACompletedStocktakeKeepsItsResult(t *testing.T) {
 		apptest.Post[any](t, by, "/records/"+round+"/scans", apptest.Fields{"asset": id})
 	}
 	ana.Settle(t)
-	ben.CatchUpWith(t, ana)
-	ben.Settle(t)
-	ben.GoOffline(t)
+	for _, colleague := range []*apptest.App{ben, cem} {
+		colleague.CatchUpWith(t, ana)
+		colleague.Settle(t)
+		colleague.GoOffline(t)
+	}
 	for _, id := range assets[:4] {
 		scan(ana, round, id)
 	}
@@ -31,18 +33,15 @@ func TestACompletedStocktakeKeepsItsResult(t *testing.T) {
 	ana.Clock.Advance(time.Minute)
 	ana.Transition(t, round, "finished")
 	ana.Clock.Advance(time.Minute)
-	ben.GoOnline(t)
-	ben.WaitCommitted(t)
+	scan(cem, round, assets[5]) // too late
+	for _, colleague := range []*apptest.App{ben, cem} {
+		colleague.GoOnline(t)
+		colleague.WaitCommitted(t)
+	}
 	ana.Settle(t)
 	result := func() assetservice.Stocktake {
 		return apptest.Get[assetservice.Stocktake](t, ana, "/records/"+round+"/stocktake")
 	}
-	for _, open := range result().Rounds {
-		if open.Open { // Ben's own, which he began before he knew
-			ana.Transition(t, open.ID, "finished")
-		}
-	}
-	ana.Settle(t)
 	export := ana.Body(t, "/records/"+round+"/stocktake/export")
 
 	ana.Clock.Advance(time.Hour)
@@ -51,11 +50,20 @@ func TestACompletedStocktakeKeepsItsResult(t *testing.T) {
 	ana.Create(t, "asset", apptest.Fields{"name": "new", "class": "laptop", "location": "Store"})
 	scan(ana, ana.Create(t, "stocktake", apptest.Fields{"location": "Store"}), assets[6])
 	ana.Settle(t)
-	if got := result(); got.Finished == nil || got.Found.Total != 5 || got.Expected != 8 || got.Missing.Total != 3 {
-		t.Errorf("the result is %d of %d, with %d missing", got.Found.Total, got.Expected, got.Missing.Total)
+	if got := result(); got.Finished == nil || got.Found.Total != 5 || got.Expected != 8 || got.LateScans != 1 {
+		t.Errorf("the result is %d of %d, with %d late scans", got.Found.Total, got.Expected, got.LateScans)
+	}
+	if all := apptest.Get[assetservice.StocktakeList](t, ana, "/stocktakes").Stocktakes; len(all) != 2 || !all[0].Open || all[1].Open {
+		t.Errorf("listed are %+v, want the recount and the completed one", all)
 	}
 	if got := ana.Body(t, "/records/"+round+"/stocktake/export"); got != export {
 		t.Errorf("the export has changed from\n%s\nto\n%s", export, got)
+	}
+	ana.CommitEdit(
+		t, result().LastRound, apptest.Fields{"op": "transition", "to": "going_on", "with": apptest.Fields{"reopen_reason": "Cem"}},
+	)
+	if got := result(); got.Finished != nil || got.Found.Total != 5 || got.Elsewhere.Total != 1 {
+		t.Errorf("after the reopening, %d are found and %d elsewhere", got.Found.Total, got.Elsewhere.Total)
 	}
 }
 

@@ -91,7 +91,9 @@ func openTallies(r *site.ReadContext) (tallies []*stocktakeTally, hasMore bool) 
 		for _, related := range tally.rounds {
 			included[related.ID] = true
 		}
-		tallies = append(tallies, tally)
+		if !tally.isComplete {
+			tallies = append(tallies, tally)
+		}
 	}
 	return tallies, false
 }

@@ -64,7 +64,8 @@ type Stocktake struct {
 	Retired   CountedAssets `json:"retired" doc:"seen, although they are retired or disposed of"`
 	Unknown   []UnknownCode `json:"unknown"`
 
-	Finished  *site.FinishedView `json:"finished,omitempty" doc:"present once all rounds are completed"`
+	Finished  *site.FinishedView `json:"finished,omitempty" doc:"present once it is completed"`
+	LastRound string             `json:"lastRound,omitempty" doc:"the round that completed it, and by which it is reopened"`
 	LateScans int                `json:"lateScans,omitempty" doc:"the assets that were scanned after the completion, and do not count"`
 }
 
@@ -82,6 +83,7 @@ type stocktakeTally struct {
 	*site.Services
 	place          string
 	rounds         []*record.State
+	isComplete     bool
 	counterByRound map[record.ID]string // the name of the person counting, by round
 	unknown        []UnknownCode
 	found          map[record.ID][]record.ID // the rounds that scanned an asset before it was known on this device
@@ -113,7 +115,9 @@ func newTally(v *site.Services, round *record.State, candidates []*record.State)
 			states[state.ID], roundInfos = state, append(roundInfos, stocktake.RoundInfoOf(state))
 		}
 	}
-	for _, info := range stocktake.RelatedRounds(round.ID, roundInfos) {
+	group := stocktake.RelatedRounds(round.ID, roundInfos)
+	c.isComplete = stocktake.IsComplete(group)
+	for _, info := range group {
 		state := states[info.ID]
 		c.rounds = append(c.rounds, state)
 		c.counterByRound[info.ID] = v.Ref(state.Created.Author).TitleOrEmpty()
@@ -278,17 +282,22 @@ var InvalidScanMessage = i18n.T(
 // fault.Invalid if opened, the round that the request names, is finished.
 func (t *stocktakeTally) EnsureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
 	for _, round := range append([]*record.State{opened}, t.rounds...) {
-		if round.Created.Author == t.Actor.Person && isRoundOpen(round) {
+		if round.Created.Author == t.Actor.Person && isRoundOpen(round) && !t.isComplete {
 			return round.ID, nil
 		}
 	}
-	if !isRoundOpen(opened) {
+	if !isRoundOpen(opened) || t.isComplete {
 		return record.ID{}, fault.New(
-			fault.Invalid, "api.scanAsset", i18n.T("asset.stocktakeFinished", "This stocktake is finished. Resume it or start a new one."),
+			fault.Invalid, "api.scanAsset", i18n.T("asset.stocktakeFinished", "This stocktake is finished. Reopen it or start a new one."),
 		)
 	}
+	id := stocktake.JoiningID(opened.ID, t.Actor.Person, t.Device)
+	if t.Desk.Records().Get(id) != nil { // it is from before a reopening
+		id = record.ID{}
+	}
 	begun, err := t.Desk.Create(ctx, t.Actor, desk.Creation{
-		Kind: stocktake.Round, Site: opened.Space.Site(), Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(t.place)},
+		ID: id, Kind: stocktake.Round, Site: opened.Space.Site(),
+		Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(t.place)},
 	})
 	if err != nil {
 		return record.ID{}, err

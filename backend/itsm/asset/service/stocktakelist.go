@@ -22,7 +22,7 @@ type StocktakeList struct {
 	Stocktakes []ListedStocktake `json:"stocktakes"`
 }
 
-// ListStocktakes groups all rounds into stock-takes and returns them newest first. A stock-take is open while any of its rounds is.
+// ListStocktakes groups all rounds into stock-takes and returns them newest first.
 func ListStocktakes(_ context.Context, r *site.ReadContext) (StocktakeList, error) {
 	var rounds []stocktake.RoundInfo
 	for _, state := range r.Cache.Find(stocktake.Round, nil) {
@@ -31,8 +31,9 @@ func ListStocktakes(_ context.Context, r *site.ReadContext) (StocktakeList, erro
 	list := StocktakeList{Stocktakes: []ListedStocktake{}}
 	for _, group := range slices.Backward(stocktake.Group(rounds)) {
 		entry := ListedStocktake{ID: group[0].ID.String(), Place: group[0].Place, Begun: group[0].Begun.Time()}
+		isComplete := stocktake.IsComplete(group)
 		for _, round := range group {
-			if isRoundOpen(r.Cache.Get(round.ID)) {
+			if !round.IsFinished && !isComplete {
 				entry.ID, entry.Open = round.ID.String(), true
 			}
 		}

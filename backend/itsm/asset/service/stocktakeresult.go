@@ -25,6 +25,7 @@ const (
 	groupRetired    = "retired"
 	groupMissing    = "missing"
 	groupLent       = "lent"
+	groupRound      = "round"
 	groupResolved   = "code " // followed by the checksum of a round's unknown code that had become an asset's
 )
 
@@ -70,6 +71,7 @@ func (t *stocktakeTally) lines() (lines []finishing.Line) {
 		return cmp.Or(t.CompareNames(a.Location, b.Location), t.CompareNames(a.Title, b.Title), cmp.Compare(a.ID, b.ID))
 	})
 	for _, round := range t.rounds {
+		lines = append(lines, finishing.Line{Record: round.ID, Group: groupRound})
 		for _, code := range round.Texts(stocktake.FieldUnknownCodes) {
 			if !slices.ContainsFunc(t.unknown, func(unknown UnknownCode) bool { return strings.EqualFold(unknown.Code, code) }) {
 				lines = append(lines, finishing.Line{Record: round.ID, Group: resolvedGroup(code)})
@@ -88,11 +90,11 @@ func (t *stocktakeTally) View(ctx context.Context, r *site.ReadContext, maxAsset
 	}
 	var lines []finishing.Line
 	isStored := false
-	if !slices.ContainsFunc(t.rounds, isRoundOpen) {
-		last := slices.MaxFunc(t.rounds, func(a, b *record.State) int {
+	if t.isComplete {
+		last := slices.MaxFunc(slices.DeleteFunc(slices.Clone(t.rounds), isRoundOpen), func(a, b *record.State) int {
 			return cmp.Compare(finishing.FinishedAt(a), finishing.FinishedAt(b))
 		})
-		view.Finished = r.FinishedView(last)
+		view.Finished, view.LastRound = r.FinishedView(last), last.ID.String()
 		if lines, isStored = r.FinalResult(ctx, last); isStored {
 			lines, view.LateScans = t.withOfflineScans(r, lines, last)
 			view.Unknown = t.unresolvedCodes(lines)
@@ -129,8 +131,8 @@ func (t *stocktakeTally) View(ctx context.Context, r *site.ReadContext, maxAsset
 	}
 	for _, round := range t.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: round.Created.When().Time(), Open: isRoundOpen(round),
-			Seen: seenBy[round.ID],
+			ID: round.ID.String(), By: t.Ref(round.Created.Author), Begun: round.Created.When().Time(), Open: isRoundOpen(round) &&
+				!t.isComplete, Seen: seenBy[round.ID],
 		})
 	}
 	return view

@@ -21,7 +21,8 @@ func changeObjection(d *desk.Desk, state *record.State, to string, value desk.Fi
 	switch {
 	case d.Tables() == nil:
 	case change.NeedsConflictCheck(to):
-		return scheduleObjection(d, change.ScheduleOf(state, value))
+		required, why = scheduleObjection(d, change.ScheduleOf(state, value))
+		return append(required, change.MissingFields(to, value)...), why
 	case to == change.Implement:
 		return startObjection(d, change.ScheduleOf(state, value))
 	}

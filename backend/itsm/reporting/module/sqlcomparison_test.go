@@ -98,7 +98,7 @@ fields:
 		}, ",") + "\n"
 		assets += strings.Join([]string{
 			fmt.Sprint("PC ", i), pick(random, "In use", "In stock"), pick(random, "", "Dell", "HP"), often("User %d", random.IntN(12)),
-			tags(), often("%.2f", 900*random.Float64()), day(0), day(1),
+			tags(), often("%.2f", 900*random.Float64()), day(0), day(2),
 		}, ",") + "\n"
 	}
 	p.ImportTable(t, "incident", tickets, imports.ImportCorrections{})

@@ -1,4 +1,4 @@
-import { Button, Checkbox, CloseButton, FileButton, Group as Row, Input, TagsInput } from '@mantine/core';
+import { Button, Checkbox, CloseButton, FileButton, Group as Row, Input } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { dayOf, isDay } from '@/lib/days';
@@ -23,6 +23,7 @@ import {
 } from './formValue';
 import classes from './sla.module.css';
 import { NextOccurrences } from './NextOccurrences';
+import { RecordNamesInput } from './RecordNamesInput';
 import { PeriodTimeInput } from './PeriodTimeInput';
 
 interface PeriodFormProps {
@@ -109,11 +110,11 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
         }}
       />
       {(['assets', 'services'] as const).map((name) => (
-        <TagsInput
+        <RecordNamesInput
           key={name}
-          size="xs"
+          kind={name === 'assets' ? 'asset' : 'service'}
           label={t.periods.only[name]}
-          value={getStrings(value, name)}
+          names={getStrings(value, name)}
           onChange={(names) => {
             set(name, names);
           }}

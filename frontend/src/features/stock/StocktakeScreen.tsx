@@ -136,7 +136,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
   };
   const reopen = (reason: string) =>
     editRecords(
-      [id],
+      [stocktake.lastRound ?? id],
       [{ op: 'transition', to: 'going_on', from: '', with: { reopen_reason: reason } }],
       t.stock.reopened,
     );

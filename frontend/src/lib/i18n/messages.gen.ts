@@ -4900,6 +4900,7 @@ export interface Messages {
     };
     next: string;
     endBeforeStart: string;
+    unknownNames: (values: { names: string }) => string;
   };
   phone: {
     myWork: string;

@@ -1,0 +1,37 @@
+import { TagsInput } from '@mantine/core';
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+
+interface RecordNamesInputProps {
+  kind: string;
+  label: string;
+  names: string[];
+  onChange: (names: string[]) => void;
+}
+
+/** Edits the names by which a configuration file refers to records. It suggests them, and points out those that no record bears. */
+export function RecordNamesInput({ kind, label, names, onChange }: RecordNamesInputProps) {
+  const t = useText();
+  const [search, setSearch] = useState('');
+  const find = (q: string) => queries.list(kind, { q, sort: 'title', limit: 50 });
+  const suggested = useQuery(find(search)).data?.rows.map(({ title }) => title);
+  const found = useQueries({ queries: names.map(find) });
+  const unknown = names.filter((name, i) => {
+    const isNamed = ({ title }: { title: string }) => title.toLowerCase() === name.toLowerCase();
+    return found[i]?.isPlaceholderData === false && found[i].data?.rows.some(isNamed) === false;
+  });
+  return (
+    <TagsInput
+      size="xs"
+      label={label}
+      data={[...new Set(suggested)]}
+      searchValue={search}
+      onSearchChange={setSearch}
+      value={names}
+      onChange={onChange}
+      error={unknown.length > 0 && t.periods.unknownNames({ names: unknown.join(', ') })}
+    />
+  );
+}
