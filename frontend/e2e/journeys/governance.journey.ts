@@ -174,9 +174,12 @@ journey(
     await a.page.getByText('Autumn review').click();
     await changed(a, review, { op: 'transition', to: 'closed' });
     const lines = a.page.getByRole('region', { name: 'Access to review' }).getByRole('listitem');
-    await expect(lines).toContainText(['To be revoked', 'To be revoked', 'To be revoked']);
+    await expect(lines).toContainText(['Not answered', 'Not answered', 'Not answered']);
+    const granted = () => a.device.call('GET', '/records?kind=access&view=all&filter=status:granted');
+    await expect.poll(granted).toMatchObject({ rows: [] });
     await b.device.call('POST', '/sync/resume');
-    await expect(lines).toContainText(['Granted', 'To be revoked', 'To be revoked']);
+    await expect(lines).toContainText(['Keep', 'Revoke', 'Not answered']);
+    await expect.poll(granted).toMatchObject({ rows: [{ title: 'Payroll · Eva' }] });
   },
 );
 

@@ -120,8 +120,10 @@ export function AccessReview({ record }: SectionProps) {
                   </Button>
                 ))}
               </Button.Group>
+            ) : answer === undefined ? (
+              record.finished !== undefined && t.governance.notAnswered
             ) : (
-              answer !== undefined && t.governance.answers[answer]
+              t.governance.answers[answer]
             )}
           </li>
         ))}

@@ -2696,6 +2696,7 @@ export interface Messages {
     turnOnUnattended: string;
     turnOffUnattended: string;
     confirmUnattended: string;
+    notAnswered: string;
   };
   groupMappings: {
     title: string;
