@@ -176,10 +176,10 @@ journey(
     const lines = a.page.getByRole('region', { name: 'Access to review' }).getByRole('listitem');
     await expect(lines).toContainText(['Not answered', 'Not answered', 'Not answered']);
     const granted = () => a.device.call('GET', '/records?kind=access&view=all&filter=status:granted');
-    await expect.poll(granted).toMatchObject({ rows: [] });
+    await expect.poll(granted).toMatchObject({ records: [] });
     await b.device.call('POST', '/sync/resume');
     await expect(lines).toContainText(['Keep', 'Revoke', 'Not answered']);
-    await expect.poll(granted).toMatchObject({ rows: [{ title: 'Payroll · Eva' }] });
+    await expect.poll(granted).toMatchObject({ records: [{ title: 'Payroll · Eva' }] });
   },
 );
 
