@@ -1,3 +1,5 @@
+//holdfast:serial
+
 package finishedtest
 
 import (
