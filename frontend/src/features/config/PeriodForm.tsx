@@ -1,4 +1,4 @@
-import { Button, Checkbox, CloseButton, FileButton, Group as Row, Input } from '@mantine/core';
+import { Button, Checkbox, CloseButton, FileButton, Group as Row, Input, TagsInput } from '@mantine/core';
 import { useState } from 'react';
 import { api } from '@/bridge/api';
 import { dayOf, isDay } from '@/lib/days';
@@ -23,7 +23,7 @@ import {
 } from './formValue';
 import classes from './sla.module.css';
 import { NextOccurrences } from './NextOccurrences';
-import { RecordNamesInput } from './RecordNamesInput';
+import { ServiceNamesInput } from './ServiceNamesInput';
 import { PeriodTimeInput } from './PeriodTimeInput';
 
 interface PeriodFormProps {
@@ -109,17 +109,21 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
           set('classes', chosen);
         }}
       />
-      {(['assets', 'services'] as const).map((name) => (
-        <RecordNamesInput
-          key={name}
-          kind={name === 'assets' ? 'asset' : 'service'}
-          label={t.periods.only[name]}
-          names={getStrings(value, name)}
-          onChange={(names) => {
-            set(name, names);
-          }}
-        />
-      ))}
+      <TagsInput
+        size="xs"
+        label={t.periods.only.assets}
+        value={getStrings(value, 'assets')}
+        onChange={(names) => {
+          set('assets', names);
+        }}
+      />
+      <ServiceNamesInput
+        label={t.periods.only.services}
+        names={getStrings(value, 'services')}
+        onChange={(names) => {
+          set('services', names);
+        }}
+      />
       <NextOccurrences title={t.periods.next} spans={next} />
     </>
   );

@@ -4,18 +4,17 @@ import { useState } from 'react';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 
-interface RecordNamesInputProps {
-  kind: string;
+interface ServiceNamesInputProps {
   label: string;
   names: string[];
   onChange: (names: string[]) => void;
 }
 
-/** Edits the names by which a configuration file refers to records. It suggests them, and points out those that no record bears. */
-export function RecordNamesInput({ kind, label, names, onChange }: RecordNamesInputProps) {
+/** Edits the names by which a configuration file refers to services. It suggests them, and points out those that no service bears. */
+export function ServiceNamesInput({ label, names, onChange }: ServiceNamesInputProps) {
   const t = useText();
   const [search, setSearch] = useState('');
-  const find = (q: string) => queries.list(kind, { q, sort: 'title', limit: 50 });
+  const find = (q: string) => queries.list('service', { q, sort: 'title', limit: 50 });
   const suggested = useQuery(find(search)).data?.rows.map(({ title }) => title);
   const found = useQueries({ queries: names.map(find) });
   const unknown = names.filter((name, i) => {
