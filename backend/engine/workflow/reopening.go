@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Reopenable returns the workflow with a way back from every closed state that has none, apart from the given ones. That way leads to
-// the state nearest to the initial one from which a record can get there, so it avoids no approval. The first result is cached.
+// Reopenable returns the workflow with a reopening transition from every closed state that has none, apart from the given ones. It leads to
+// the state nearest to the initial one from which a record can be closed so, and thus skips no approval. The first result is cached.
 func (m *Machine) Reopenable(except []string) *Machine {
 	m.reopenableOnce.Do(func() {
 		m.reopenable = m.WithFormer(m.former)

@@ -15,8 +15,8 @@ import (
 // prematureEnd is how soon after its end the resumption of an outage shows that the service was never back.
 const prematureEnd = time.Hour
 
-// resumeOutages returns the edits that put a reopened major incident's outages back on the status page. One that has only just ended goes
-// on without a gap. Otherwise the service worked in between, and a copy of the outage begins now.
+// resumeOutages returns the edits that put a reopened major incident's outages back on the status page. One that has only just ended
+// continues without a gap. Otherwise the service worked in between, and a copy of the outage begins now.
 func resumeOutages(d *desk.Desk, actor desk.Actor, state *record.State, edit *desk.Intent) (drafts []record.Draft, err error) {
 	to := desk.ValuesOf(state.ID, edit.Mutations)[trait.FieldStatus].AsText()
 	if to != major.Active || state.Text(trait.FieldStatus) != major.Resolved {

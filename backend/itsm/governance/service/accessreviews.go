@@ -37,7 +37,7 @@ func reviewLines(_ context.Context, r *site.ReadContext, campaign *record.State)
 }
 
 // GetAccessReview returns the grants of a review campaign with their reviewers and latest answers. Those assigned to the user come
-// first. A closed review leaves out the grants' statuses, which go on changing.
+// first. A closed review leaves out the grants' statuses, which keep changing.
 func GetAccessReview(ctx context.Context, r *site.ReadContext, campaign *record.State) (AccessReview, error) {
 	lines, isStored := r.FinalResult(ctx, campaign)
 	if !isStored {

@@ -237,7 +237,7 @@ func AuditPack(
 			b.AddRecord(ctx, past.Get(uuid.MustParse(summary.ID)))
 		}
 	}
-	b.until = 0 // corrective actions go on after the audit
+	b.until = 0 // corrective actions continue after the audit
 	b.AddChapter(localizer.Text(i18n.T("governance.packFindings", "Findings and corrective actions")))
 	for _, finding := range r.Cache.Referring(governance.KindFinding, governance.FieldAudit, state.ID) {
 		for _, related := range append([]*record.State{finding}, r.Cache.Referring(task.Task, task.FieldFor, finding.ID)...) {
