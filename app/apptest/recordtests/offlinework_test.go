@@ -76,6 +76,8 @@ then: {fields: {category: hardware, subcategory: Plotters}, status: in_progress,
 	ben.Mutate(t, uuid.MustParse(id), ben.Record(t, id).SetMutation("category", record.Text("software")))
 	ben.Resolve(t, id, service)
 	reuniteWithoutConflict(t, ana, ben)
+	ana.WaitForField(t, id, "subcategory", "Plotters") // the rule runs in an edit of its own
+	ana.Settle(t)
 	state := ana.CommittedRecord(t, id)
 	got := []string{state.Text("status"), state.Text("category"), state.Text("subcategory")}
 	if !slices.Equal(got, []string{"resolved", "software", "Plotters"}) {
