@@ -252,7 +252,7 @@ stage_simulation() { CGO_ENABLED=0 go_test -count=1 -run 'TestSeeds|TestMutants'
 stage_desktop() { with_race build_desktop && with_race go_test -count=1 -tags "$desktop_tags" ./app/desktop; }
 stage_window() {
   with_race build_desktop && mkdir -p "$out" && go -C build/tools build -o "$bin/screen" ./screen &&
-    "$bin/screen" -program "$bin/holdfast-desktop" -expect "Create a site" -expect "Join with an invitation" -shot "$out/window.png"
+    "$bin/screen" -program "$bin/holdfast-desktop" -expect "Create an organisation" -expect "Join with an invitation" -shot "$out/window.png"
 }
 
 stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/holdfast-desktop"; }

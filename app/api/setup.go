@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"net/http"
+	"strings"
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/site"
@@ -33,7 +34,9 @@ type Secrets struct {
 type firstSiteInput struct {
 	Keep bool `query:"keep" doc:"also create the recovery key, and retain it and the recovery code until they are confirmed as written down; see /setup/secrets"`
 	Body struct {
-		Name     string `json:"name"`
+		Organisation string `json:"organisation,omitempty" maxLength:"200" doc:"the organisation's name; defaults to that of its first site"`
+
+		Name     string `json:"name" doc:"of the first site"`
 		Code     string `json:"code" doc:"two to six capital letters or digits, starting with a letter; used in ticket numbers"`
 		Person   string `json:"person"`
 		Device   string `json:"device,omitempty" doc:"the device's name; defaults to the computer's name"`
@@ -73,8 +76,8 @@ type unlockInput struct {
 // registerSetup adds the routes that create or join a site, unlock an encrypted data folder, and show new secrets until they are confirmed.
 func (s *routes) registerSetup(router *web.Router) {
 	web.Handle(router, http.MethodGet, "/setup", "setup", "Get this device's setup status", s.getSetup)
-	web.Handle(router, http.MethodPost, "/setup/site", "found-site", "Create a site", s.createSite)
-	web.Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invitation", s.joinSite)
+	web.Handle(router, http.MethodPost, "/setup/site", "found-site", "Create an organisation with its first site", s.createSite)
+	web.Handle(router, http.MethodPost, "/setup/join", "join-site", "Join an organisation with an invitation", s.joinSite)
 	web.Handle(
 		router, http.MethodPost, "/setup/unlock", "unlock",
 		"Unlock the encrypted data folder; with an empty body, try the keyring again", s.unlock,
@@ -158,7 +161,7 @@ func (s *routes) createSite(ctx context.Context, in *firstSiteInput) (*web.Body[
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter,
 		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone,
 		Encrypt: isTrue(in.Body.Encrypt), NoEncryption: isFalse(in.Body.Encrypt), Passphrase: in.Body.Passphrase, Keep: in.Keep,
-		Language: string(in.Body.Language), Currency: in.Body.Currency,
+		Language: string(in.Body.Language), Currency: in.Body.Currency, Organisation: strings.TrimSpace(in.Body.Organisation),
 	})
 	if err != nil {
 		return nil, err

@@ -41,6 +41,9 @@ var gatewayEndpoints = []struct {
 	{"on-call.ics", i18n.T("command.gatewayOnCall", "On-call calendar feed:"), func(p *program.Program) http.Handler {
 		return gateway.Calendar(p.Handler(), peopleservice.OnCallCalendarPath)
 	}},
+	{"visits.ics", i18n.T("command.gatewayVisits", "Visit calendar feed (add ?technician=ID):"), func(p *program.Program) http.Handler {
+		return gateway.VisitCalendar(p.Handler())
+	}},
 }
 
 // addGatewayFlags defines --gateway, the flags for its certificate and --inventories on a command.

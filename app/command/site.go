@@ -22,14 +22,14 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// initCommand builds "holdfast init", which creates a site on this device, optionally with sample data, and issues the cluster's
-// recovery key.
+// initCommand builds "holdfast init", which creates an organisation with its first site, optionally with sample data, and issues the
+// cluster's recovery key.
 func (e *environment) initCommand() *cobra.Command {
-	var site, name, person, device, language, zone, currency, keyFile string
+	var organisation, site, name, person, device, language, zone, currency, keyFile string
 	var starter, sample bool
 	var tickets, seed uint32
 	c := &cobra.Command{
-		Use: "init", Short: e.text(i18n.T("command.initShort", "Create a site on this device")), Args: noArgs,
+		Use: "init", Short: e.text(i18n.T("command.initShort", "Create an organisation with its first site on this device")), Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := requireFlags(map[string]string{"site": site, "name": name, "person": person}); err != nil {
 				return err
@@ -39,6 +39,7 @@ func (e *environment) initCommand() *cobra.Command {
 				err := conn.call(c.Context(), http.MethodPost, "/setup/site", e.withEncryptionChoice(map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample,
 					"language": language, "tickets": tickets, "seed": seed, "zone": zone, "currency": currency,
+					"organisation": organisation,
 				}), &setup)
 				if err != nil {
 					return err
@@ -51,7 +52,7 @@ func (e *environment) initCommand() *cobra.Command {
 					w.println(i18n.T("command.siteZone", "Its time zone is {{.zone}}.", "zone", setup.Zone))
 					w.println(i18n.T(
 						"command.siteNoHolidays",
-						"Its office calendar has no public holidays yet. Import them from an .ics file under Configuration.",
+						"It has no public holidays yet. Choose its country or region on its page under Sites.",
 					))
 					if sample && !starter {
 						w.println(i18n.T(
@@ -70,6 +71,7 @@ func (e *environment) initCommand() *cobra.Command {
 			})
 		},
 	}
+	e.stringFlag(c, &organisation, "organisation", i18n.T("command.initOrganisationFlag", "organisation name (default: the site name)"))
 	e.stringFlag(c, &site, "site", i18n.T("command.initSiteFlag", "site code, such as LYO, which appears in ticket numbers"))
 	e.stringFlag(c, &name, "name", i18n.T("command.initNameFlag", "site name"))
 	e.stringFlag(c, &person, "person", i18n.T("command.initPersonFlag", "your name"))

@@ -38,7 +38,7 @@ func (p *Program) CreateSite(ctx context.Context, options site.SiteOptions) (rec
 		return "", err
 	}
 	authority, membership, err := enrol.CreateCluster(p.folder.Device, enrol.ClusterSpec{
-		ClusterName: founding.SiteName,
+		ClusterName: cmp.Or(options.Organisation, founding.SiteName),
 		Founder:     enrol.Identity{Role: Node, Name: founding.DeviceName, Person: founding.Person, Sites: []string{founding.SiteCode}},
 		Hosts:       []string{"localhost", "127.0.0.1"},
 	}, p.config.Wall, p.config.Random)

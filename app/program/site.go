@@ -463,6 +463,6 @@ func (s *activeSite) newParts() *web.Parts {
 func errSiteExists(op string) error {
 	return fault.New(
 		fault.Conflict, op,
-		i18n.T("program.siteExists", "This device already belongs to a site. Use another data folder for another site."),
+		i18n.T("program.siteExists", "This device already belongs to an organisation. Use another data folder for another one."),
 	)
 }

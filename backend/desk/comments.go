@@ -7,7 +7,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/entryfile"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -86,5 +85,5 @@ func (d *Desk) LocaleFor(state *record.State) i18n.Locale {
 	if state == nil {
 		return d.Locale()
 	}
-	return i18n.For(state.Text(identity.FieldLanguage), d.Locale().Tag())
+	return i18n.For(d.Records().LanguageOf(state), d.Locale().Tag())
 }

@@ -50,6 +50,7 @@ func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation)
 	if prepare := d.RulesOf(kind.Name).PrepareCreation; prepare != nil {
 		prepare(d.Desk, c)
 	}
+	applySiteDefaults(d.Desk, actor, c)
 	if c.Action != ActionImport && actor.Person != (record.ID{}) {
 		d.fillFromSources(kind, fields)
 		if d.RulesOf(kind.Name).Approval.OwnerRequests && len(fields[trait.FieldOwner]) == 0 {

@@ -82,3 +82,15 @@ func WithNameOf(d *Desk, text string, from, to *record.State) string {
 	}
 	return name + text[len(old):]
 }
+
+// HasNamed reports whether a text at a site names a record of a kind, or has done so before a rename or its retirement.
+func HasNamed(d *Desk, kind, site, text string) bool {
+	holder, records := &record.State{Space: record.SiteSpace(site)}, d.Records()
+	isHere := func(id record.ID) bool { return records.Get(id) != nil && records.Get(id).Space.Site() == site }
+	for name := range possibleNames(text) {
+		if len(d.bearersOf(holder, &record.Definition{Target: kind}, name)) > 0 || slices.ContainsFunc(d.retiredNamed(kind, name), isHere) {
+			return true
+		}
+	}
+	return false
+}

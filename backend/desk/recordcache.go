@@ -3,7 +3,6 @@ package desk
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"holdfast/backend/engine/identity"
@@ -168,14 +167,4 @@ func (c *RecordCache) FirstSite() (first *record.State) {
 		}
 	}
 	return first
-}
-
-// SiteNamed returns the code of the site with a name or code, ignoring case, or "".
-func (c *RecordCache) SiteNamed(name string) string {
-	for _, site := range c.Find(identity.Site, nil) {
-		if strings.EqualFold(name, site.Text(identity.FieldCode)) || strings.EqualFold(name, site.Text(identity.FieldTitle)) {
-			return site.Text(identity.FieldCode)
-		}
-	}
-	return ""
 }

@@ -39,6 +39,8 @@ func (d *Desk) NameFields(kind string) []string {
 		return nil
 	case kind == identity.Person:
 		return []string{definition.Title, identity.FieldLogin, identity.FieldEmail}
+	case kind == identity.Site:
+		return []string{definition.Title, identity.FieldCode}
 	}
 	return append([]string{definition.Title}, d.RulesOf(kind).NameFields...)
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // WithCurrentNames returns a rule whose conditions on a record also accept the current names of the locations and suppliers in them.
-// The names as written still count, because records from offline devices have them.
+// The names as written still count, because records from offline devices have them. A rule for other sites is left without triggers.
 func WithCurrentNames(d *Desk, rule *automation.Rule, kind *record.Kind, holder *record.State) *automation.Rule {
 	extended := func(conditions []record.Condition) []record.Condition {
 		for i, condition := range conditions {
@@ -25,6 +25,10 @@ func WithCurrentNames(d *Desk, rule *automation.Rule, kind *record.Kind, holder 
 	}
 	current := *rule
 	current.If, current.Unless = extended(rule.If), extended(rule.Unless)
+	site := holder.Space.Site()
+	if len(rule.Sites) > 0 && !d.IsAmongSites(site, rule.Do.File, rule.Sites) || d.IsAmongSites(site, rule.Do.File, rule.OtherThanSites) {
+		current.On = nil
+	}
 	return &current
 }
 

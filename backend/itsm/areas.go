@@ -7,6 +7,7 @@ import (
 	accessmodule "holdfast/backend/itsm/access/module"
 	"holdfast/backend/itsm/area"
 	assetmodule "holdfast/backend/itsm/asset/module"
+	branchmodule "holdfast/backend/itsm/branch/module"
 	catalogmodule "holdfast/backend/itsm/catalog/module"
 	changemodule "holdfast/backend/itsm/change/module"
 	connectionmodule "holdfast/backend/itsm/connection/module"
@@ -65,5 +66,6 @@ var areas = sync.OnceValue(func() []area.Module {
 		governancemodule.Module(),
 		financemodule.Module(),
 		routingmodule.Module(),
+		branchmodule.Module(),
 	}, trialAreas()...)
 })

@@ -29,7 +29,7 @@ var meanings = []struct {
 	// These say what happened, or who a record is about.
 	{record.Statement, `*.caller *.links asset.lent_by asset.seen_in asset.supplier receipt.* visit.from_stock alert.alert_origin
 		alert.silenced_by *.of_incident problem.duplicate_of release.fixes measurement.* budget.* expense.*
-		risk.chosen_alternative inspection.inspected_asset`},
+		risk.chosen_alternative inspection.inspected_asset outage.for_sites major_incident.for_sites`},
 	// A part stays with its whole.
 	{record.Statement, `task.task_for task.task_after visit.visit_for *.of_plan *.of_rota *.of_risk
 		privacy_task.privacy_request *.maintenance_plan`},

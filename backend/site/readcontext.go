@@ -32,6 +32,14 @@ func (se *Services) NewReadContext() *ReadContext {
 	return &ReadContext{Services: se, Cache: se.Desk.Records(), AsOf: se.Now(), memos: map[reflect.Type]any{}}
 }
 
+// At limits the context to the site with a code, unless that is "", and returns it.
+func (r *ReadContext) At(code string) *ReadContext {
+	if code != "" {
+		r.Sites = []string{code}
+	}
+	return r
+}
+
 // Memo returns the context's single value of type T, which create builds on first use. An area uses a type of its own to cache results
 // during one request.
 func Memo[T any](r *ReadContext, create func() T) T {

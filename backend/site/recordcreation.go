@@ -19,6 +19,8 @@ type CreateInputBody struct {
 	// Template only records where the fields came from. Their values are still sent in Fields, as the user left them.
 	Template string `json:"template,omitempty" doc:"the template from which the fields came; its tasks are created with the record"`
 
+	DefaultSite string `json:"defaultSite,omitempty" doc:"replaces the device's home site; a ticket's asset and requester come first"`
+
 	StartWork bool `json:"startWork,omitempty" doc:"move a ticket that is created with an assignee out of its initial status"`
 }
 
@@ -55,7 +57,11 @@ func CreateRecord(ctx context.Context, r *ReadContext, kindName string, in *Crea
 		creation.Fields[identity.FieldZone] = record.Text(r.ComputerZone.String())
 	}
 	creation.Tasks = r.Config.Published().Tasks(kindName, template)
-	state, err := r.Desk.Create(ctx, r.Actor, creation)
+	author := r.Actor
+	if r.Cache.Site(in.DefaultSite) != nil && r.Desk.SyncsSite(in.DefaultSite) {
+		author.Site = in.DefaultSite
+	}
+	state, err := r.Desk.Create(ctx, author, creation)
 	if err == nil && in.StartWork && state != nil && len(state.Shown(trait.FieldAssignee)) > 0 {
 		options := desk.StartOptions{OnlyAssigned: state.Ref(trait.FieldAssignee) != r.Actor.Person}
 		state, err = r.Desk.StartWork(ctx, r.Actor, state.ID, options)

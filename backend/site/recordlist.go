@@ -344,7 +344,8 @@ func (se *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, 
 	}
 	phase := facet == query.FacetPhase &&
 		slices.Contains([]workflow.Phase{workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed}, workflow.Phase(word))
-	if phase || se.Tables.For(kind.Name).Has(facet, word) || refers && se.HasRecord(word) {
+	isSite := facet == query.FacetSite && se.Desk.Records().Site(word) != nil // it may have no records yet
+	if phase || isSite || se.Tables.For(kind.Name).Has(facet, word) || refers && se.HasRecord(word) {
 		return []string{word}, nil
 	}
 	page, err := se.Tables.For(kind.Name).List(query.Request{Order: query.OrderChanged, Limit: 1})

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -140,11 +139,6 @@ func TimeOrNil(at clock.Stamp) *time.Time {
 
 // SiteByCode returns the site with a code, or nil if it is not on this device.
 func (se *Services) SiteByCode(code string) (*record.State, error) {
-	for _, id := range se.Tables.For(identity.Site).Matching(nil) {
-		state, err := se.Store.View(id)
-		if err != nil || state != nil && state.Shown(identity.FieldCode).AsText() == code {
-			return state, err
-		}
-	}
-	return nil, nil
+	records := se.Desk.Records()
+	return records.Site(code), records.Err()
 }

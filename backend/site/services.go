@@ -23,6 +23,7 @@ const AllKinds = "*"
 
 // SiteOptions holds the settings for creating a new site.
 type SiteOptions struct {
+	Organisation       string // its name; defaults to that of the site
 	Name, Code, Person string
 	Device             string // the device's name; defaults to the computer's name
 	Zone               string // the site's IANA time zone; this computer's when empty

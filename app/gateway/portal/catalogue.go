@@ -33,7 +33,7 @@ func (v *visit) serviceText(service *record.State, field string) string {
 
 // formsOf returns the request forms of a service, with their unchanged starter texts in the visitor's language.
 func (v *visit) formsOf(service *record.State) []catalogservice.RequestForm {
-	forms, term := catalogservice.FormsOf(v.services, service), v.Locale.Term
+	forms, term := catalogservice.FormsAt(v.services, service, v.records.HomeSite(v.person)), v.Locale.Term
 	for i, f := range forms {
 		forms[i].Label, forms[i].Description = term(f.Label), term(f.Description)
 		for j, q := range f.Questions {

@@ -33,7 +33,7 @@ type serviceChoice struct {
 
 // statusPage shows the service status in the visitor's language and time zone, followed by their subscription.
 func (v *visit) statusPage() error {
-	html, _, err := continuityservice.StatusHTML(v.services, v.Locale, v.zone())
+	html, _, err := continuityservice.StatusHTML(v.services, v.records.HomeSite(v.person), v.Locale, v.zone())
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ var extentClasses = func() *strings.Replacer {
 // currentOutages returns the titles of the ongoing outages, or none if the visitor is not a member.
 func (v *visit) currentOutages() (titles []string, err error) {
 	if v.IsMember() {
-		_, titles, err = continuityservice.StatusHTML(v.services, i18n.Locale{}, time.UTC)
+		_, titles, err = continuityservice.StatusHTML(v.services, v.records.HomeSite(v.person), i18n.Locale{}, time.UTC)
 	}
 	return titles, err
 }

@@ -87,11 +87,11 @@ func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error
 	return v, committed.Err()
 }
 
-// chooseLanguage sets the language from the query, else the cookie, else Accept-Language, else English. A choice in the query is
-// saved in the cookie.
+// chooseLanguage sets the language from the query, else the cookie, else Accept-Language, else the person or their site, else English. A
+// choice in the query is saved in the cookie.
 func (v *visit) chooseLanguage() {
 	const year = 365 * 24 * time.Hour
-	v.Locale = cmp.Or(v.preferredLocale(), i18n.For("en"))
+	v.Locale = cmp.Or(v.preferredLocale(), i18n.For(v.records.LanguageOf(cmp.Or(v.person, &record.State{})), "en"))
 	if v.r.URL.Query().Get("language") != "" {
 		v.setSignedCookie(languageCookie, v.Locale.Tag(), year)
 	}

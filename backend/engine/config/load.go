@@ -69,6 +69,8 @@ func (s *Schema) loadPartly(tree Tree) (*Configuration, []Problem) {
 	l.loadEach(filesSLA, l.loadSLA)
 	l.loadEach(filesSLAOptions, l.loadSLAOptions)
 	l.checkDefaultSLAs()
+	l.checkSiteSLAs()
+	l.markStandardHours()
 	l.loadEach(filesTemplate, l.loadTemplate)
 	l.loadEach(filesLaterTemplate, l.loadTemplate)
 	l.loadEach(filesReply, l.loadReply)

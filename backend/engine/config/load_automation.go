@@ -11,6 +11,9 @@ import (
 	"holdfast/backend/service/automation"
 )
 
+// conditionSite is the condition on the site that a record belongs to.
+const conditionSite = "site"
+
 // automationShape describes the file of an automation rule: its triggers, conditions and action.
 func automationShape() Shape {
 	chat := Optional("chat", List("the messages to post", Object("",
@@ -39,8 +42,8 @@ func automationShape() Shape {
 		),
 		Optional("after", Text("with quiet: the period of inactivity, such as 4 hours or 3 working days")),
 		Optional("calendar", Text("the calendar whose business hours count; default: 24/7")),
-		Optional("if", conditions("conditions that must all be true, by field name")),
-		Optional("unless", conditions("conditions that must all be false, by field name")),
+		Optional("if", conditions("conditions that must all be true, by field name, or site")),
+		Optional("unless", conditions("conditions that must all be false, by field name, or site")),
 		Required("then", actionShape("the reply to the requester; placeholders: {caller}, {number}, {title}, {service}", chat)),
 	)
 }
@@ -115,6 +118,9 @@ func (l *Loader) loadAutomationRule(file string) {
 			i18n.T("config.quietNeedsAfter", "Use “quiet” and “after” together: “after” sets how long the record must be inactive."), nil,
 		)
 	}
+	rule.Sites, rule.OtherThanSites = content.If[conditionSite], content.Unless[conditionSite]
+	delete(content.If, conditionSite)
+	delete(content.Unless, conditionSite)
 	if slices.Contains(rule.On, automation.Changed) && len(content.If)+len(content.Unless) == 0 {
 		d.AddProblem(
 			"when", i18n.T("config.changedNeedsCondition", "Add a condition under “if”. Without one, the rule would run on every edit."),

@@ -17,6 +17,7 @@ func formShape() Shape {
 		Required("label", Text("the display name")),
 		Optional("description", Text("when to use it")),
 		Required("services", List("the services that offer the form", Text("a service's name, or * for all"))),
+		SitesField("only for requesters at these sites"),
 		Optional("category", Text("a category's key, for the request")),
 		Optional("subcategory", Text("a name")),
 		Required("title", Text("the request's title; {key} is replaced by the answer to that question")),
@@ -61,6 +62,7 @@ type formFile struct {
 	Label       string   `yaml:"label"`
 	Description string   `yaml:"description"`
 	Services    []string `yaml:"services"`
+	Sites       []string `yaml:"sites"`
 	Category    string   `yaml:"category"`
 	Subcategory string   `yaml:"subcategory"`
 	Title       string   `yaml:"title"`
@@ -111,7 +113,7 @@ func (l *Loader) loadForm(file string) {
 	loaded := form.Form{
 		File: d.path,
 		Key:  KeyOf(file), Label: content.Label, Description: content.Description, Services: content.Services, Category: content.Category,
-		Subcategory: content.Subcategory, Title: content.Title, Currency: content.Currency,
+		Subcategory: content.Subcategory, Title: content.Title, Currency: content.Currency, Sites: content.Sites,
 		Once: cmp.Or(content.PriceWords.Once, "once"), Monthly: cmp.Or(content.PriceWords.Monthly, "monthly"),
 	}
 	for i, q := range content.Questions {

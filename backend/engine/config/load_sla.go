@@ -142,6 +142,7 @@ type slaFile struct {
 	Label    string        `yaml:"label"`
 	Kind     string        `yaml:"kind"`
 	Default  bool          `yaml:"default"`
+	Sites    []string      `yaml:"sites"`
 	Calendar string        `yaml:"calendar"`
 	OnChange string        `yaml:"on_change"`
 	Promises []targetsFile `yaml:"promises"`
@@ -174,6 +175,7 @@ func (l *Loader) loadSLA(file string) {
 		p.OnChange = sla.ChangeRule(content.OnChange)
 	}
 	standard := l.ResolveCalendar(d, "calendar", content.Calendar)
+	p.File, p.Sites, p.Calendar = file, content.Sites, standard
 	var priorities []string
 	for i, targets := range content.Promises {
 		path := fmt.Sprintf("promises[%d]", i)

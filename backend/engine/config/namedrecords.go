@@ -44,6 +44,7 @@ func (c *Configuration) NamedRecords() []NamedRecord {
 	for i := range c.Forms {
 		form := &c.Forms[i]
 		n.in(form.File, form.Label).add("service", record.Duty, form.Services...)
+		n.add(identity.Site, record.Statement, form.Sites...)
 		for _, planned := range form.Tasks {
 			n.add(identity.Team, record.Duty, planned.Team)
 		}
@@ -58,6 +59,7 @@ func (c *Configuration) NamedRecords() []NamedRecord {
 		}
 	}
 	for _, policy := range c.SLA {
+		n.in(policy.File, policy.Label).add(identity.Site, record.Statement, policy.Sites...)
 		for i := range policy.TargetSets {
 			for _, agreement := range policy.TargetSets[i].Agreements {
 				n.in(agreement.File, policy.Label).add(identity.Team, record.Statement, agreement.Party)
@@ -130,6 +132,7 @@ func (n *nameCollector) addTasks(tasks []task.Planned) {
 
 func (n *nameCollector) addRule(rule *automation.Rule) {
 	n.in(rule.Do.File, rule.Label).addFields(rule.Do.Fields, rule.Kinds...)
+	n.add(identity.Site, record.Statement, slices.Concat(rule.Sites, rule.OtherThanSites)...)
 	for _, post := range rule.Do.Chat {
 		n.add(automation.ChannelKind, record.Duty, post.Channel)
 	}

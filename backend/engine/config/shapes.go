@@ -336,6 +336,7 @@ func (s *Schema) slaShape() Shape {
 		Required("label", Text("the display name")),
 		Required("kind", OneOf("the ticket type", s.ticketKinds()...)),
 		Optional("default", Flag("whether this is the default SLA policy")),
+		SitesField("the sites at which it replaces the default policy; it applies nowhere else"),
 		Optional("calendar", calendar),
 		Optional(
 			"on_change", OneOf("what a change of priority or service does to a running clock; default: retroactive", sla.ChangeRules()...),

@@ -172,16 +172,7 @@ func Kinds() []record.Kind {
 			directoryGrantsField(),
 			{Name: FieldLiftedRestrictions, Label: "Lifted restrictions", Rule: record.RuleList, Type: record.TypeEntry, Hidden: true},
 		}},
-		{Name: Site, Label: "Site", Shared: true, Title: FieldTitle, Fields: []record.Definition{
-			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
-			{Name: FieldCode, Label: "Code", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true},
-			{Name: "address", Label: "Address", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldZone, Label: "Time zone", Rule: record.RuleRegister, Type: record.TypeText},
-			{
-				Name: FieldSuccessorSite, Label: "Successor site", Rule: record.RuleRegister, Type: record.TypeRef, Target: Site,
-				Appended: true,
-			},
-		}},
+		{Name: Site, Label: "Site", Shared: true, Title: FieldTitle, Fields: siteFields()},
 		{Name: Location, Label: "Location", Title: FieldTitle, Fields: locationFields()},
 		{Name: Device, Label: "Device", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true},

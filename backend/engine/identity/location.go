@@ -9,6 +9,7 @@ import (
 const (
 	FieldParentLocation = "parent_location"
 	FieldManager        = "manager"
+	FieldLocationType   = "location_type"
 )
 
 // locationFields defines the fields of a location.
@@ -20,5 +21,12 @@ func locationFields() []record.Definition {
 		{Name: FieldAddress, Label: "Address", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		{Name: FieldManager, Label: "Location manager", Rule: register, Type: record.TypeRef, Target: Person},
 		trait.OtherDetails(),
+		{
+			Name: FieldLocationType, Label: "Location type", Rule: register, Type: record.TypeChoice, Appended: true,
+			Choices: []record.Choice{
+				{Key: "building", Label: "Building"}, {Key: "floor", Label: "Floor"}, {Key: "room", Label: "Room"},
+				{Key: "van", Label: "Van"},
+			},
+		},
 	}
 }

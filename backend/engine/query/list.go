@@ -173,15 +173,34 @@ func (t *Table) Matching(wanted map[string][]string) []record.ID {
 }
 
 // Select returns the records on all pages of a list, in no particular order. It fails like List.
-func (t *Table) Select(q Request) ([]record.ID, error) {
+func (t *Table) Select(q Request) (ids []record.ID, err error) {
+	err = t.withSelected(q, func(rows *roaring.Bitmap) { ids = t.idsOf(rows) })
+	return ids, err
+}
+
+// CountBy counts the records that Select would return by their keys in a facet, which the table must have.
+func (t *Table) CountBy(q Request, facet string) (map[string]int, error) {
+	counts, i := map[string]int{}, t.facetIndex(facet)
+	return counts, t.withSelected(q, func(rows *roaring.Bitmap) {
+		tallies := make([]int, len(t.facets[i].keys))
+		t.countByBitmaps(i, rows, tallies)
+		for code, key := range t.facets[i].keys {
+			counts[key] = tallies[code]
+		}
+	})
+}
+
+// withSelected calls use with the rows that match a request, under the read lock.
+func (t *Table) withSelected(q Request, use func(rows *roaring.Bitmap)) error {
 	q.Order, q.Limit = OrderChanged, 1
 	by, err := t.validateRequest("query.Select", &q)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	t.readLockSorted(t.ordersNeeded(by, &q)[1:]...)
 	defer t.mu.RUnlock()
-	return t.idsOf(intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), &q), t.requestFilters(&q), -1)), nil
+	use(intersect(t.filterByRanges(t.among(t.listedRows(), q.Only), &q), t.requestFilters(&q), -1))
+	return nil
 }
 
 // idsOf returns the record ids of a set of rows. The caller holds the lock.

@@ -6,6 +6,7 @@
 package catalog
 
 import (
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -94,6 +95,7 @@ func Kinds() []record.Kind {
 					{Key: approval.ByManagerAndOwner, Label: "Manager and service owner"},
 				},
 			},
+			identity.ForSites("Offered at sites"),
 		},
 	}}
 }

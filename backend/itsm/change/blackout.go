@@ -19,7 +19,7 @@ func ScheduleOf(state *record.State, value func(field string) record.Value) *Pla
 	}
 	return &Planned{
 		ID: state.ID, Start: instant(trait.FieldStart), End: instant(trait.FieldEnd), Implementer: value(FieldImplementer).AsRef(),
-		Emergency: IsEmergency(value), Assets: state.Refs(FieldAssets), Services: state.Refs(FieldServices),
+		Emergency: IsEmergency(value), Assets: state.Refs(FieldAssets), Services: state.Refs(FieldServices), Site: state.Space.Site(),
 	}
 }
 

@@ -19,6 +19,7 @@ type Planned struct {
 	Services    []record.ID
 	Implementer record.ID
 	Emergency   bool
+	Site        string
 }
 
 // hasDates reports whether the change has a planned start and a later planned end.
@@ -56,10 +57,26 @@ type Window struct {
 	Blackout    bool
 	Times       Times
 	AssetFilter func(record.ID) bool // selects the assets and services that the window applies to; nil means all
+	// SiteFilter selects the sites that the window applies to; nil means all. SiteOf returns the site of an asset.
+	SiteFilter func(code string) bool
+	SiteOf     func(asset record.ID) string
 }
 
 // appliesTo reports whether the maintenance window or blackout covers an asset. One without a filter covers all assets.
-func (w *Window) appliesTo(asset record.ID) bool { return w.AssetFilter == nil || w.AssetFilter(asset) }
+func (w *Window) appliesTo(asset record.ID) bool {
+	return (w.SiteFilter == nil || w.SiteFilter(w.SiteOf(asset))) && (w.AssetFilter == nil || w.AssetFilter(asset))
+}
+
+// isElsewhere reports whether a window is limited to other sites than those of a change's assets or, without any, than its own.
+func (w *Window) isElsewhere(planned *Planned) bool {
+	if w.SiteFilter == nil {
+		return false
+	}
+	if len(planned.Assets) == 0 {
+		return !w.SiteFilter(planned.Site)
+	}
+	return !slices.ContainsFunc(planned.Assets, func(asset record.ID) bool { return w.SiteFilter(cmp.Or(w.SiteOf(asset), planned.Site)) })
+}
 
 // Schedule is the change schedule against which a change is checked for conflicts.
 type Schedule struct {
@@ -160,7 +177,7 @@ func conflictsBetween(planned, other *Planned, near map[record.ID]record.ID, dur
 
 // blackoutConflicts returns a conflict if the window is a blackout that applies to the change and overlaps it.
 func (w *Window) blackoutConflicts(planned *Planned) []Conflict {
-	if !w.Blackout {
+	if !w.Blackout || w.isElsewhere(planned) {
 		return nil
 	}
 	asset := record.ID{}

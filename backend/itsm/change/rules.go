@@ -25,9 +25,10 @@ type Period struct {
 	Classes  []string // asset classes
 	Assets   []string // by tag, number or name
 	Services []string // by name; stands for the assets that they run on
+	Sites    []string // by code or name; they narrow the rest of the scope
 }
 
-// AppliesToAll reports whether a period has no scope and so applies to every change.
+// AppliesToAll reports whether a period applies to every change, at least at its sites.
 func (p *Period) AppliesToAll() bool { return len(p.Classes)+len(p.Assets)+len(p.Services) == 0 }
 
 // DeriveRisk computes a change's risk level and returns it keyed by FieldRisk, or nil while it cannot be determined. value reads the

@@ -22,7 +22,7 @@ var fates = map[fate][]string{
 	passes: {
 		// Open work and ownership.
 		`assignee team owner deputy superior team_lead manager implementer chair technician held_by role_deputy contacts customer_contacts
-		major_lead major_technical major_communication major_scribe must_read_teams`,
+		major_lead major_technical major_communication major_scribe must_read_teams default_team local_contacts`,
 		// What the work is for, and where things are kept or ordered from.
 		`service services agenda_services customer location work_location supplier alert_asset of_asset bia_asset maintenance_plan.assets
 		controls policies soa_risks excludes`,
@@ -32,7 +32,7 @@ var fates = map[fate][]string{
 		// On-call schedules.
 		`rota.members rota_cover.person called_last`,
 		// Connections, default restrictions, and the sites at which something runs.
-		`for_site check_site applies_at maintained_site restrict_tickets_to`,
+		`for_site check_site applies_at maintained_site restrict_tickets_to service.for_sites`,
 	},
 	followsMerge: {
 		// Requesters and watchers.
@@ -41,6 +41,8 @@ var fates = map[fate][]string{
 		`budget.service expense.service asset.supplier contract.supplier`,
 		// Filters in reports.
 		`report.service report.customer report.team`,
+		// Where something failed.
+		`outage.for_sites major_incident.for_sites`,
 		// Values under approval.
 		`request.service change.services change.assets release.services release.changes risk.controls chosen_alternative`,
 		// Membership, equipment and access.

@@ -46,7 +46,9 @@ type Rule struct {
 	Calendar *sla.Calendar
 	If       []record.Condition // all must match
 	Unless   []record.Condition // none may match
-	Do       Action
+	// Sites and OtherThanSites are the conditions on the record's site, which is no field. The caller of Fires applies them.
+	Sites, OtherThanSites []string
+	Do                    Action
 	// Currency is that of records which name none, and of the amounts in the conditions unless If names another.
 	Currency string
 }

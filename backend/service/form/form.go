@@ -68,6 +68,7 @@ type Form struct {
 	File                    string // the configuration file that defines it
 	Key, Label, Description string
 	Services                []string // the names of the services that offer it
+	Sites                   []string // the sites whose people may order it; none means all
 	Category, Subcategory   string
 	Title                   string // the request's title; {key} stands for the answer to a question
 	Currency                string

@@ -56,6 +56,7 @@ type Calendar struct {
 	exceptions map[Date]Exception
 	instants   sync.Map // caches wallTime to time.Time, because time zone lookups dominate the cost
 	tables     sync.Map // caches the Unix time at which a period starts to its *openTimeTable
+	variants   sync.Map // caches a key to the *Calendar that Variant returned for it
 }
 
 // wallTime is a time of day on a date, in the calendar's zone.

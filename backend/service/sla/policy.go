@@ -32,6 +32,8 @@ type TargetSet struct {
 	Options       ClockOptions
 	// IsForNewTickets says that a ticket which is older than this version of the policy keeps the targets that it had.
 	IsForNewTickets bool
+	// HasStandardHours says that Calendar is the organisation's usual one, which a site's own hours and holidays replace.
+	HasStandardHours bool
 }
 
 // PartyTarget is how long a team or supplier may hold a ticket under its OLA or underpinning contract.
@@ -76,10 +78,13 @@ func (s *TargetSet) TargetFor(m Metric, party string) (Target, *Calendar) {
 
 // Policy is an SLA: the targets for tickets of one kind.
 type Policy struct {
+	File       string // the configuration file that defines it
 	Key        string
 	Label      string
-	Kind       string // the kind of ticket that it applies to
-	Default    bool   // applies to tickets whose service names no policy
+	Sites      []string  // where it replaces the default; none means that it can apply everywhere
+	Calendar   *Calendar // of the priorities that name none
+	Kind       string    // the kind of ticket that it applies to
+	Default    bool      // applies to tickets whose service names no policy
 	OnChange   ChangeRule
 	TargetSets []TargetSet
 }
@@ -92,6 +97,25 @@ func (ps Policies) HasReminders() bool {
 	return slices.ContainsFunc(ps, func(p Policy) bool {
 		return slices.ContainsFunc(p.TargetSets, func(targets TargetSet) bool { return len(targets.Options.Steps) > 0 })
 	})
+}
+
+// AtSite returns the key to pass to Choose for a ticket at a site. A site's own policy replaces the default, even if the ticket's
+// service names that one. isHere reports whether a policy that names sites names this one.
+func (ps Policies) AtSite(kind, named string, isHere func(*Policy) bool) string {
+	local := ""
+	for i := range ps {
+		switch p := &ps[i]; {
+		case p.Kind != kind || p.Default:
+		case p.Key == named && (len(p.Sites) == 0 || isHere(p)):
+			return named
+		case local == "" && len(p.Sites) > 0 && isHere(p):
+			local = p.Key
+		}
+	}
+	if local == "" && !slices.ContainsFunc(ps, func(p Policy) bool { return p.Key == named && len(p.Sites) > 0 }) {
+		return named
+	}
+	return local
 }
 
 // Choose returns the SLA policy and targets for a ticket's kind and priority: the policy with the key named, if that is for this kind, or

@@ -211,6 +211,9 @@ func (se *Service) PublishStarter(ctx context.Context, options site.SiteOptions,
 	if options.Currency != "" && !options.Sample && options.Tickets == 0 {
 		config.LocalizeCurrency(tree, money.Code(options.Currency))
 	}
+	if err := config.NameOrganisation(tree, options.Organisation); err != nil {
+		return err
+	}
 	se.isFounding.Store(true)
 	defer se.isFounding.Store(false)
 	if err := se.replaceDraft(ctx, tree, message); err != nil {

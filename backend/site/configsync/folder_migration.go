@@ -49,20 +49,20 @@ func (se *Service) MigrateFolders(ctx context.Context, allDevicesSupport func(fe
 	return se.env.Desk().PublishMigration(ctx, string(published), string(commit), pack)
 }
 
-// requireUnifiedFolders fails if a draft, whose files and configuration are given, adds or changes a file that a node cannot read yet.
-func (se *Service) requireUnifiedFolders(ctx context.Context, published config.Hash, draft config.Tree, c *config.Configuration) error {
-	refusal := se.env.Desk().Features().Require("configsync.Publish", config.UnifiedFolders)
-	if refusal == nil {
+// requireFeatures fails if a draft, whose files and configuration are given, adds or changes a file that a node cannot read yet.
+func (se *Service) requireFeatures(ctx context.Context, published config.Hash, draft config.Tree, c *config.Configuration) error {
+	gate := se.env.Desk().Features()
+	if gate.IsOn(config.UnifiedFolders) && gate.IsOn(config.SiteConditions) {
 		return nil
 	}
 	before, err := se.repository.ReadTree(ctx, published)
-	if err != nil {
-		return err
-	}
 	for _, edit := range EditsBetween(before, draft) {
-		if !edit.Remove && c.NeedsUnifiedFolders(edit.Path) {
-			return refusal
+		if err == nil && !edit.Remove && c.NeedsUnifiedFolders(edit.Path) {
+			err = gate.Require("configsync.Publish", config.UnifiedFolders)
+		}
+		if err == nil && !edit.Remove && c.NeedsSiteConditions(edit.Path) {
+			err = gate.Require("configsync.Publish", config.SiteConditions)
 		}
 	}
-	return nil
+	return err
 }

@@ -129,7 +129,7 @@ func (se *Service) submit(ctx context.Context, message string) (configedit.Publi
 		return configedit.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
 	loaded, _ := se.env.Schema.Load(tree)
-	if err := se.requireUnifiedFolders(ctx, published, tree, loaded); err != nil {
+	if err := se.requireFeatures(ctx, published, tree, loaded); err != nil {
 		return configedit.Publication{}, none, err
 	}
 	if draft, err = se.keepOriginalCurrency(ctx, published, draft, loaded, message); err != nil {

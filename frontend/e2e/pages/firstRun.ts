@@ -13,8 +13,8 @@ export class FirstRun {
     sample?: boolean;
     encrypt?: boolean;
   }): Promise<void> {
-    await this.page.getByRole('button', { name: 'Create a site' }).click();
-    const form = this.page.getByRole('form', { name: 'Create a site' });
+    await this.page.getByRole('button', { name: 'Create an organisation' }).click();
+    const form = this.page.getByRole('form', { name: 'Create an organisation' });
     await form.getByLabel('Site name').fill(site.name);
     await form.getByLabel('Site code').fill(site.code);
     await form.getByLabel('Your name').fill(site.person);
@@ -25,7 +25,7 @@ export class FirstRun {
     await form.getByLabel('Include the starter pack').setChecked(site.starter ?? true);
     await form.getByLabel('Add sample data').setChecked(site.sample ?? false);
     await form.getByLabel('Encrypt the data on this computer').setChecked(site.encrypt ?? false);
-    await form.getByRole('button', { name: 'Create site' }).click();
+    await form.getByRole('button', { name: 'Create organisation' }).click();
     // This imports the starter pack and the sample data, so it takes far longer than an ordinary action.
     await form.waitFor({ state: 'hidden', timeout: 60_000 });
   }

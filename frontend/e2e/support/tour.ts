@@ -37,7 +37,7 @@ export const firstRunScreenshots: Screenshot[] = [
   { name: 'first-run', show: showPath('/') },
   {
     name: 'first-run-start',
-    show: showPath('/', (page) => page.getByRole('button', { name: 'Create a site' }).click()),
+    show: showPath('/', (page) => page.getByRole('button', { name: 'Create an organisation' }).click()),
   },
   {
     name: 'first-run-join',

@@ -33,6 +33,7 @@ import { navEntries, prerenderedScreens } from './features';
 import { ScreenOutlet } from './ScreenOutlet';
 import { ShortcutSheet } from './ShortcutSheet';
 import { SiteCoverageLabel } from './SiteCoverageLabel';
+import { SiteSwitcher } from './SiteSwitcher';
 import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
 import { ConnectionBanner } from './ConnectionBanner';
@@ -248,6 +249,7 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
         </Kbd>
       </UnstyledButton>
       <div className={classes.right}>
+        <SiteSwitcher />
         <SiteCoverageLabel />
         <TimeZoneLabel />
         <NewMenu />

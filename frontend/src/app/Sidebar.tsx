@@ -10,6 +10,7 @@ import { useText } from '@/state/language';
 import { usePinnedViews } from '@/state/pinnedViews';
 import { useSavedViews } from '@/state/savedViews';
 import { IconButton } from '@/ui/buttons';
+import { useMeta } from '@/state/metadata';
 import { navEntries, queues } from './features';
 import classes from './frame.module.css';
 import { NavItem } from './NavItem';
@@ -31,7 +32,9 @@ function useSidebarEntries(): SidebarEntry[] {
     () => kinds.filter((kind) => kind.generic || kind.inOtherKinds === true).map(listEntry),
     [kinds],
   );
-  return [...queues, ...navEntries, ...pinned, ...otherKinds];
+  const hasSeveralSites = (useMeta()?.sites.length ?? 0) > 1;
+  const screens = navEntries.filter(({ needsSeveralSites }) => hasSeveralSites || !needsSeveralSites);
+  return [...queues, ...screens, ...pinned, ...otherKinds];
 }
 
 /** The main navigation, in groups. `collapsed` shows only icons. Without `toggle` it has no collapse button. */

@@ -2248,7 +2248,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List a day's planned visits by technician, and the unplanned jobs. To plan one, set its assignee, start and end */
+        /** List the planned visits of a day or a week by technician, and the unplanned jobs. To plan one, set its assignee, start and end */
         get: operations["dispatch-board"];
         put?: never;
         post?: never;
@@ -2662,6 +2662,23 @@ export interface paths {
         };
         /** List the latest edits of all records */
         get: operations["history"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/holiday-regions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the values of a site's field holiday_region */
+        get: operations["holiday-regions"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3849,6 +3866,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/hand-over": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Check an asset out or in, with a signed receipt */
+        post: operations["phone-action-hand-over"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/inspect": {
         parameters: {
             query?: never;
@@ -4138,6 +4172,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/phone/actions/take": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Assign a ticket to the person */
+        post: operations["phone-action-take"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/phone/actions/transition": {
         parameters: {
             query?: never;
@@ -4230,7 +4281,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the assets of your site, work and stocktakes */
+        /** List the assets of your site, work and stocktakes, and of the sites whose codes are the keys */
         get: operations["phone-data-assets"];
         put?: never;
         post?: never;
@@ -4419,6 +4470,40 @@ export interface paths {
         };
         /** Get the phone's push notification status */
         get: operations["phone-data-push"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/site": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the open tickets, contacts and access notes of the site whose code is the key */
+        get: operations["phone-data-site"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/data/sites": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the sites that the phone can carry */
+        get: operations["phone-data-sites"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6128,7 +6213,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Join a site with an invitation */
+        /** Join an organisation with an invitation */
         post: operations["join-site"];
         delete?: never;
         options?: never;
@@ -6179,7 +6264,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Create a site */
+        /** Create an organisation with its first site */
         post: operations["found-site"];
         delete?: never;
         options?: never;
@@ -6324,6 +6409,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sites/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List all sites with their open tickets, outages and last sync */
+        get: operations["site-overview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sites/{id}": {
         parameters: {
             query?: never;
@@ -6350,6 +6452,23 @@ export interface paths {
         };
         /** Count what a site holds and what closing it moves; setting its field successor_site closes it */
         get: operations["get-site-holdings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/{id}/home": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a site's open work, contacts, locations, plans and closed days */
+        get: operations["site-home"];
         put?: never;
         post?: never;
         delete?: never;
@@ -7893,6 +8012,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/visits.ics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a technician's planned visits */
+        get: operations["visit-calendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -9291,6 +9427,10 @@ export interface components {
              */
             total?: number;
         };
+        ClosedDay: {
+            day: string;
+            name: string;
+        };
         ClusterHealth: {
             /** @description the newest verified backup of this device */
             backup?: components["schemas"]["Backup"];
@@ -9815,6 +9955,8 @@ export interface components {
             /** @description the record is restricted, and the reader may know only its kind and number */
             placeholder?: boolean;
             provisional?: string;
+            /** @description the code of its site */
+            site?: string;
             status?: string;
             statusLabel?: string;
             statusPhase?: string;
@@ -9829,6 +9971,8 @@ export interface components {
         };
         CreateInputBody: {
             action?: string;
+            /** @description replaces the device's home site; a ticket's asset and requester come first */
+            defaultSite?: string;
             /** @description values by field; a set takes a list of them */
             fields: {
                 [key: string]: unknown;
@@ -10334,6 +10478,8 @@ export interface components {
         DispatchBoard: {
             /** @description sorted by name */
             rows: components["schemas"]["DispatchRow"][];
+            /** @description for several days: the unplanned work by site, the most urgent first */
+            sites?: components["schemas"]["DispatchSite"][];
             /** @description the first of the jobs that need a visit, earliest due time first */
             unplanned: components["schemas"]["DispatchJob"][];
             /** Format: int64 */
@@ -10364,6 +10510,8 @@ export interface components {
             priorityLabel: string;
             provisional?: string;
             restrictedTo?: components["schemas"]["Ref"];
+            /** @description its code */
+            site: string;
             /**
              * Format: date-time
              * @description a ticket's visit_start, or a task's start
@@ -10375,11 +10523,27 @@ export interface components {
             title: string;
         };
         DispatchRow: {
+            /** @description for several days: those on which they are absent */
+            absentDays?: string[];
             /** @description if they are absent on the day: the last day of that absence */
             absentUntil?: string;
             /** @description sorted by start */
             jobs: components["schemas"]["DispatchJob"][];
             technician: components["schemas"]["Ref"];
+        };
+        DispatchSite: {
+            code: string;
+            /** @description the first open ones without an assignee */
+            inspections: components["schemas"]["DispatchJob"][];
+            /** Format: int64 */
+            inspectionsTotal: number;
+            /** @description the first ones, earliest due time first */
+            jobs: components["schemas"]["DispatchJob"][];
+            /** Format: int64 */
+            jobsTotal: number;
+            name: string;
+            /** @description the site's IANA time zone, returned by /setup; omitted if the site has none */
+            zone?: string;
         };
         DistinctRequest: {
             /** Format: uuid */
@@ -11021,7 +11185,10 @@ export interface components {
             encrypt?: boolean;
             /** @description the language of the configuration, the starter pack and the sample organisation; defaults to English */
             language?: string;
+            /** @description of the first site */
             name: string;
+            /** @description the organisation's name; defaults to that of its first site */
+            organisation?: string;
             /** @description unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters */
             passphrase?: string;
             person: string;
@@ -11366,6 +11533,9 @@ export interface components {
             to: string;
             /** @description on the same days of every year */
             yearly: boolean;
+        };
+        HolidayRegions: {
+            regions: components["schemas"]["Region"][];
         };
         Holidays: {
             days: components["schemas"]["Holiday"][];
@@ -12309,6 +12479,8 @@ export interface components {
             id: string;
             open: boolean;
             place: string;
+            /** @description the code of its site */
+            site: string;
         };
         LocalAccount: {
             hasPin: boolean;
@@ -12981,6 +13153,8 @@ export interface components {
             outage: components["schemas"]["Ref"];
             /** @description the affected services, including their dependants */
             services: components["schemas"]["Ref"][];
+            /** @description absent if it affects all sites */
+            sites?: components["schemas"]["Ref"][];
             /** Format: date-time */
             start: string;
             /** @description the messages so far, newest first; omitted for past outages */
@@ -13458,6 +13632,21 @@ export interface components {
              */
             record: string;
         };
+        PhoneActionRequestPhoneHandover: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneHandover"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
         PhoneActionRequestPhoneInspectionInput: {
             /**
              * Format: date-time
@@ -13617,6 +13806,21 @@ export interface components {
             /** Format: uuid */
             id: string;
             input: components["schemas"]["PhoneStepUpdate"];
+            /**
+             * Format: uuid
+             * @description the record that the action edits or creates
+             */
+            record: string;
+        };
+        PhoneActionRequestPhoneTakeInput: {
+            /**
+             * Format: date-time
+             * @description when the person acted
+             */
+            at: string;
+            /** Format: uuid */
+            id: string;
+            input: components["schemas"]["PhoneTakeInput"];
             /**
              * Format: uuid
              * @description the record that the action edits or creates
@@ -13920,6 +14124,16 @@ export interface components {
             data?: components["schemas"]["PhonePush"];
             version: string;
         };
+        PhoneDataPhoneSite: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneSite"];
+            version: string;
+        };
+        PhoneDataPhoneSiteChoice: {
+            /** @description absent if the phone already has this version */
+            data?: components["schemas"]["PhoneSiteChoice"];
+            version: string;
+        };
         PhoneDataPhoneStocktakes: {
             /** @description absent if the phone already has this version */
             data?: components["schemas"]["PhoneStocktakes"];
@@ -13984,6 +14198,24 @@ export interface components {
             shownWhen?: components["schemas"]["ShownWhen"][];
             /** @enum {string} */
             type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
+        };
+        PhoneHandover: {
+            /** Format: uuid */
+            asset: string;
+            /** @enum {string} */
+            direction: "out" | "back";
+            /** @description the signature */
+            file?: components["schemas"]["PhoneFile"];
+            /** @description the id of the user that the phone showed */
+            holder?: string;
+            /**
+             * Format: uuid
+             * @description who receives or returns it
+             */
+            person: string;
+            signer: string;
+            /** @description for out: the last day of a loan, such as 2026-12-01 */
+            until?: string;
         };
         PhoneInspection: {
             asset: string;
@@ -14063,6 +14295,7 @@ export interface components {
             address: string;
             /** @description the user is its assignee */
             assigned: boolean;
+            assignee?: components["schemas"]["Ref"];
             contact: components["schemas"]["Contact"] | null;
             /** @description oldest first */
             conversation: components["schemas"]["PhoneComment"][];
@@ -14108,6 +14341,8 @@ export interface components {
             replyTo?: string[];
             restrictedTo?: components["schemas"]["Ref"];
             signatures: components["schemas"]["PhoneSignature"][];
+            /** @description its code */
+            site?: string;
             /**
              * Format: date-time
              * @description the planned arrival
@@ -14182,6 +14417,8 @@ export interface components {
             omitted: number;
         };
         PhoneListedAsset: {
+            /** @description the locations above its own */
+            around?: string[];
             /** @description the fields with a sync conflict */
             conflicts?: components["schemas"]["FieldView"][];
             /** @description the codes on labels from before a move or a merge */
@@ -14192,10 +14429,13 @@ export interface components {
             model?: string;
             number: string;
             serial?: string;
+            /** @description the code of its site */
+            site?: string;
             status: string;
             tag?: string;
             title: string;
             user?: string;
+            userId?: string;
             /**
              * Format: date-time
              * @description the last day of the warranty
@@ -14378,6 +14618,14 @@ export interface components {
             endpoint?: string;
             p256dh?: string;
         };
+        PhoneQueuedTicket: {
+            job: components["schemas"]["PhoneJob"];
+            /**
+             * Format: int64
+             * @description the position of its statuses in workflows
+             */
+            workflow: number;
+        };
         PhoneRegistrationInput: {
             /** @description the label, as scanned or typed; it becomes the asset tag */
             code: string;
@@ -14411,6 +14659,8 @@ export interface components {
         };
         PhoneRoundStart: {
             place: string;
+            /** @description a site's code; defaults to the person's */
+            site?: string;
         };
         PhoneSession: {
             /** @description the person's language, or else the organisation's */
@@ -14458,6 +14708,37 @@ export interface components {
             /** @description the visits as the customer saw them */
             visits: components["schemas"]["StatementLine"][] | null;
         };
+        PhoneSite: {
+            accessNotesHtml: string;
+            address: string;
+            /** @description empty if there is no such site, or the person may not carry it */
+            code: string;
+            contacts: components["schemas"]["Contact"][];
+            /** @description by kind and name, the fields that the tickets ask for */
+            formFields: {
+                [key: string]: {
+                    [key: string]: components["schemas"]["PhoneFormField"];
+                };
+            };
+            name: string;
+            /**
+             * Format: int64
+             * @description the number of tickets beyond the limit
+             */
+            omitted: number;
+            /** @description the active people of the site and of none, if the person may check assets out */
+            people: components["schemas"]["NamedID"][];
+            /** @description earliest due time first */
+            tickets: components["schemas"]["PhoneQueuedTicket"][];
+            /** @description the statuses of the tickets, each list once */
+            workflows: components["schemas"]["PhoneJobStatus"][][];
+        };
+        PhoneSiteChoice: {
+            /** @description the code of the person's site */
+            home: string;
+            /** @description empty for somebody who does not work on tickets */
+            sites: components["schemas"]["SiteName"][];
+        };
         PhoneStep: {
             /** @description the keys of the steps on which it depends */
             after?: string[];
@@ -14496,6 +14777,8 @@ export interface components {
             rounds: components["schemas"]["PhoneRound"][];
             /** @description the ids of the scanned assets */
             seen: string[];
+            /** @description the code of its site */
+            site?: string;
             unknown: components["schemas"]["UnknownCode"][];
         };
         PhoneStocktakes: {
@@ -14504,6 +14787,10 @@ export interface components {
             /** @description the person may start a stocktake and record scans */
             mayCount: boolean;
             stocktakes: components["schemas"]["PhoneStocktake"][];
+        };
+        PhoneTakeInput: {
+            /** @description the assignee that the phone showed */
+            from?: string;
         };
         PhoneTicketInput: {
             /** @description the asset that the phone showed for the code */
@@ -15314,6 +15601,12 @@ export interface components {
             reason: components["schemas"]["ReasonView"];
             /** @description the ids of the records that it changes */
             records: string[];
+        };
+        Region: {
+            /** @description from ISO 3166, such as FR or DE-BY */
+            code: string;
+            /** @description the local name of a part of a country */
+            name?: string;
         };
         ReleaseNotesDraft: {
             /** @description in Markdown; empty: the release contains nothing yet */
@@ -16613,6 +16906,44 @@ export interface components {
             /** @description this device syncs the site; otherwise only its devices are counted */
             synced: boolean;
         };
+        SiteHome: {
+            /**
+             * Format: int64
+             * @description those that are not retired
+             */
+            assets: number;
+            /** @description the label of the calendar in which new tickets count */
+            calendar: string;
+            /** @description the next working days on which it is closed */
+            closedDays: components["schemas"]["ClosedDay"][];
+            contacts: components["schemas"]["Contact"][];
+            lines: components["schemas"]["RecordSummary"][];
+            locations: components["schemas"]["SiteLocation"][];
+            /** @description the outages that are planned */
+            maintenance: components["schemas"]["Ref"][];
+            plans: components["schemas"]["RecordSummary"][];
+            state: components["schemas"]["SiteState"];
+            /** @description the open tickets that are due first */
+            tickets: components["schemas"]["DispatchJob"][];
+            /** @description those planned from today, earliest first */
+            visits: components["schemas"]["DispatchJob"][];
+            /** @description the time zone in which they count */
+            zone: string;
+        };
+        SiteLocation: {
+            /**
+             * Format: int64
+             * @description including those of the locations below it
+             */
+            assets: number;
+            /** Format: int64 */
+            depth: number;
+            /** @description absent for a place that only assets name */
+            id?: string;
+            name: string;
+            /** @description the label of its location type */
+            type?: string;
+        };
         SiteMappingResult: {
             /** @description false if the edit stays in this device's draft of the configuration, which has other edits or errors */
             published: boolean;
@@ -16622,6 +16953,36 @@ export interface components {
             name: string;
             /** @description the site's IANA time zone, returned by /setup; omitted if the site has none */
             zone?: string;
+        };
+        SiteOverview: {
+            sites: components["schemas"]["SiteState"][];
+        };
+        SiteState: {
+            closed: boolean;
+            code: string;
+            /**
+             * Format: int64
+             * @description those whose home site it is
+             */
+            devices: number;
+            id: string;
+            /**
+             * Format: date-time
+             * @description when one of them last synced, as far as this device knows
+             */
+            lastSync?: string;
+            name: string;
+            /** Format: int64 */
+            open: number;
+            /** @description the ongoing outages that affect it */
+            outages: components["schemas"]["Ref"][];
+            /** Format: int64 */
+            overdue: number;
+            /** @description this device holds the site; otherwise its tickets are not counted */
+            synced: boolean;
+            team?: components["schemas"]["Ref"];
+            /** Format: int64 */
+            unassigned: number;
         };
         SoA: {
             /** @description the source of the numbers and titles */
@@ -17014,7 +17375,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             coming: components["schemas"]["OutageView"][];
-            /** @description no service is in more than one */
+            /** @description at one site, no service is in more than one */
             current: components["schemas"]["OutageView"][];
             /**
              * Format: int64
@@ -17086,6 +17447,8 @@ export interface components {
             retired: components["schemas"]["CountedAssets"];
             /** @description earliest first */
             rounds: components["schemas"]["RoundView"][];
+            /** @description the code of its site */
+            site: string;
             unknown: components["schemas"]["UnknownCode"][];
         };
         StocktakeList: {
@@ -17227,6 +17590,8 @@ export interface components {
             provisional?: string;
             /** Format: int64 */
             quantity: number;
+            /** @description the code of its site */
+            site: string;
             status?: string;
             statusLabel?: string;
             statusPhase?: string;
@@ -18115,6 +18480,7 @@ export type ChoosePINRequest = components['schemas']['ChoosePINRequest'];
 export type ChunkInputBody = components['schemas']['ChunkInputBody'];
 export type ClockStatus = components['schemas']['ClockStatus'];
 export type CloseMonthRequest = components['schemas']['CloseMonthRequest'];
+export type ClosedDay = components['schemas']['ClosedDay'];
 export type ClusterHealth = components['schemas']['ClusterHealth'];
 export type CommandToken = components['schemas']['CommandToken'];
 export type CommitWaitInputBody = components['schemas']['CommitWaitInputBody'];
@@ -18211,6 +18577,7 @@ export type DismissTeamRemovalInputBody = components['schemas']['DismissTeamRemo
 export type DispatchBoard = components['schemas']['DispatchBoard'];
 export type DispatchJob = components['schemas']['DispatchJob'];
 export type DispatchRow = components['schemas']['DispatchRow'];
+export type DispatchSite = components['schemas']['DispatchSite'];
 export type DistinctRequest = components['schemas']['DistinctRequest'];
 export type DoctorReport = components['schemas']['DoctorReport'];
 export type DoubleWork = components['schemas']['DoubleWork'];
@@ -18303,6 +18670,7 @@ export type HeldToken = components['schemas']['HeldToken'];
 export type History = components['schemas']['History'];
 export type HistoryEntry = components['schemas']['HistoryEntry'];
 export type Holiday = components['schemas']['Holiday'];
+export type HolidayRegions = components['schemas']['HolidayRegions'];
 export type Holidays = components['schemas']['Holidays'];
 export type HolidaysInputBody = components['schemas']['HolidaysInputBody'];
 export type ImpactAnalysis = components['schemas']['ImpactAnalysis'];
@@ -18494,6 +18862,7 @@ export type PhoneActionRequestPhoneAssetLinkInput = components['schemas']['Phone
 export type PhoneActionRequestPhoneBookingInput = components['schemas']['PhoneActionRequestPhoneBookingInput'];
 export type PhoneActionRequestPhoneCommentInput = components['schemas']['PhoneActionRequestPhoneCommentInput'];
 export type PhoneActionRequestPhoneDeletionInput = components['schemas']['PhoneActionRequestPhoneDeletionInput'];
+export type PhoneActionRequestPhoneHandover = components['schemas']['PhoneActionRequestPhoneHandover'];
 export type PhoneActionRequestPhoneInspectionInput = components['schemas']['PhoneActionRequestPhoneInspectionInput'];
 export type PhoneActionRequestPhoneInspectionPhoto = components['schemas']['PhoneActionRequestPhoneInspectionPhoto'];
 export type PhoneActionRequestPhoneLocationUpdate = components['schemas']['PhoneActionRequestPhoneLocationUpdate'];
@@ -18505,6 +18874,7 @@ export type PhoneActionRequestPhoneSetInput = components['schemas']['PhoneAction
 export type PhoneActionRequestPhoneSighting = components['schemas']['PhoneActionRequestPhoneSighting'];
 export type PhoneActionRequestPhoneSignatureInput = components['schemas']['PhoneActionRequestPhoneSignatureInput'];
 export type PhoneActionRequestPhoneStepUpdate = components['schemas']['PhoneActionRequestPhoneStepUpdate'];
+export type PhoneActionRequestPhoneTakeInput = components['schemas']['PhoneActionRequestPhoneTakeInput'];
 export type PhoneActionRequestPhoneTicketInput = components['schemas']['PhoneActionRequestPhoneTicketInput'];
 export type PhoneActionRequestPhoneTimeEntryInput = components['schemas']['PhoneActionRequestPhoneTimeEntryInput'];
 export type PhoneActionRequestPhoneTransitionInput = components['schemas']['PhoneActionRequestPhoneTransitionInput'];
@@ -18540,12 +18910,15 @@ export type PhoneDataPhonePairing = components['schemas']['PhoneDataPhonePairing
 export type PhoneDataPhoneParts = components['schemas']['PhoneDataPhoneParts'];
 export type PhoneDataPhonePlans = components['schemas']['PhoneDataPhonePlans'];
 export type PhoneDataPhonePush = components['schemas']['PhoneDataPhonePush'];
+export type PhoneDataPhoneSite = components['schemas']['PhoneDataPhoneSite'];
+export type PhoneDataPhoneSiteChoice = components['schemas']['PhoneDataPhoneSiteChoice'];
 export type PhoneDataPhoneStocktakes = components['schemas']['PhoneDataPhoneStocktakes'];
 export type PhoneDeletionInput = components['schemas']['PhoneDeletionInput'];
 export type PhoneEvent = components['schemas']['PhoneEvent'];
 export type PhoneEvents = components['schemas']['PhoneEvents'];
 export type PhoneFile = components['schemas']['PhoneFile'];
 export type PhoneFormField = components['schemas']['PhoneFormField'];
+export type PhoneHandover = components['schemas']['PhoneHandover'];
 export type PhoneInspection = components['schemas']['PhoneInspection'];
 export type PhoneInspectionForm = components['schemas']['PhoneInspectionForm'];
 export type PhoneInspectionInput = components['schemas']['PhoneInspectionInput'];
@@ -18578,6 +18951,7 @@ export type PhonePlan = components['schemas']['PhonePlan'];
 export type PhonePlans = components['schemas']['PhonePlans'];
 export type PhonePush = components['schemas']['PhonePush'];
 export type PhonePushSubscription = components['schemas']['PhonePushSubscription'];
+export type PhoneQueuedTicket = components['schemas']['PhoneQueuedTicket'];
 export type PhoneRegistrationInput = components['schemas']['PhoneRegistrationInput'];
 export type PhoneRota = components['schemas']['PhoneRota'];
 export type PhoneRound = components['schemas']['PhoneRound'];
@@ -18588,11 +18962,14 @@ export type PhoneShift = components['schemas']['PhoneShift'];
 export type PhoneSighting = components['schemas']['PhoneSighting'];
 export type PhoneSignature = components['schemas']['PhoneSignature'];
 export type PhoneSignatureInput = components['schemas']['PhoneSignatureInput'];
+export type PhoneSite = components['schemas']['PhoneSite'];
+export type PhoneSiteChoice = components['schemas']['PhoneSiteChoice'];
 export type PhoneStep = components['schemas']['PhoneStep'];
 export type PhoneStepCondition = components['schemas']['PhoneStepCondition'];
 export type PhoneStepUpdate = components['schemas']['PhoneStepUpdate'];
 export type PhoneStocktake = components['schemas']['PhoneStocktake'];
 export type PhoneStocktakes = components['schemas']['PhoneStocktakes'];
+export type PhoneTakeInput = components['schemas']['PhoneTakeInput'];
 export type PhoneTicketInput = components['schemas']['PhoneTicketInput'];
 export type PhoneTimeEntryInput = components['schemas']['PhoneTimeEntryInput'];
 export type PhoneTransitionInput = components['schemas']['PhoneTransitionInput'];
@@ -18661,6 +19038,7 @@ export type RecoveryKey = components['schemas']['RecoveryKey'];
 export type RecoveryStep = components['schemas']['RecoveryStep'];
 export type Ref = components['schemas']['Ref'];
 export type RefusedEdit = components['schemas']['RefusedEdit'];
+export type Region = components['schemas']['Region'];
 export type ReleaseNotesDraft = components['schemas']['ReleaseNotesDraft'];
 export type ReminderList = components['schemas']['ReminderList'];
 export type ReminderView = components['schemas']['ReminderView'];
@@ -18769,8 +19147,12 @@ export type Signature = components['schemas']['Signature'];
 export type SiteCheckResult = components['schemas']['SiteCheckResult'];
 export type SiteHolding = components['schemas']['SiteHolding'];
 export type SiteHoldings = components['schemas']['SiteHoldings'];
+export type SiteHome = components['schemas']['SiteHome'];
+export type SiteLocation = components['schemas']['SiteLocation'];
 export type SiteMappingResult = components['schemas']['SiteMappingResult'];
 export type SiteName = components['schemas']['SiteName'];
+export type SiteOverview = components['schemas']['SiteOverview'];
+export type SiteState = components['schemas']['SiteState'];
 export type SoA = components['schemas']['SoA'];
 export type SoAEntry = components['schemas']['SoAEntry'];
 export type SoAEvidence = components['schemas']['SoAEvidence'];
@@ -22768,6 +23150,8 @@ export interface operations {
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 days?: number;
+                /** @description a site's code: only what affects that site */
+                site?: string;
             };
             header?: never;
             path?: never;
@@ -22841,6 +23225,8 @@ export interface operations {
                 /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 days?: number;
+                /** @description a site's code: only what affects that site */
+                site?: string;
             };
             header?: never;
             path?: never;
@@ -23579,6 +23965,10 @@ export interface operations {
             query?: {
                 /** @description such as 2026-12-01, in the site's time zone; defaults to today */
                 day?: string;
+                /** @description how many days the board covers */
+                days?: number;
+                /** @description a site's code: only its unplanned jobs */
+                site?: string;
                 /** @description the id of a team: only its members, and its unplanned jobs */
                 team?: string;
                 /** @description only unplanned jobs whose number or title has these words; it also finds jobs that are on hold */
@@ -24418,6 +24808,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RecentActivity"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "holiday-regions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HolidayRegions"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -26891,6 +27310,39 @@ export interface operations {
             };
         };
     };
+    "phone-action-hand-over": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneHandover"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-inspect": {
         parameters: {
             query?: never;
@@ -27452,6 +27904,39 @@ export interface operations {
             };
         };
     };
+    "phone-action-take": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhoneActionRequestPhoneTakeInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneActionResult"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "phone-action-transition": {
         parameters: {
             query?: never;
@@ -27619,6 +28104,8 @@ export interface operations {
             query?: {
                 /** @description the version that the phone has */
                 known?: string;
+                /** @description what the dataset should hold */
+                key?: string[];
             };
             header?: never;
             path?: never;
@@ -27987,6 +28474,72 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PhoneDataPhonePush"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-site": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+                /** @description what the dataset should hold */
+                key?: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneSite"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "phone-data-sites": {
+        parameters: {
+            query?: {
+                /** @description the version that the phone has */
+                known?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhoneDataPhoneSiteChoice"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -32290,6 +32843,35 @@ export interface operations {
             };
         };
     };
+    "site-overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteOverview"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "get-site": {
         parameters: {
             query?: never;
@@ -32339,6 +32921,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SiteHoldings"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "site-home": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteHome"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -35450,6 +36063,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Vacancies"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "visit-calendar": {
+        parameters: {
+            query?: {
+                /** @description the language of dates and built-in texts, such as de; by default English, with the site's labels as configured */
+                language?: string;
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
+                zone?: string;
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
+                words?: string[];
+                /** @description the id of a person; defaults to the user */
+                technician?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Download a technician's planned visits */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/calendar": unknown;
                 };
             };
             /** @description An error, with a code and a message for users */

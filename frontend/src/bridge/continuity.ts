@@ -23,8 +23,8 @@ export const continuityQueries = {
   candidates: () => liveQuery('/majors/candidates', {}),
   ticketMajor: (id: string) => liveQuery('/tickets/{id}/major', { path: { id } }),
   major: (id: string) => liveQuery('/majors/{id}', { path: { id } }),
-  status: (language: Language, days: number) =>
-    liveQuery('/continuity/status', { query: { language, zone: siteZone(), days } }, () => true),
+  status: (language: Language, days: number, site = '') =>
+    liveQuery('/continuity/status', { query: { language, zone: siteZone(), days, site } }, () => true),
   pack: () => liveQuery('/continuity/pack', {}),
   /** Who issues the numbers of paper tickets. */
   numberKeeper: () =>

@@ -42,13 +42,20 @@ export interface Session {
   clockOffsetMs: number;
   /** When the datasets were last downloaded, by the phone's clock. */
   syncedAt?: string;
+  /** The codes of the sites that the person has chosen to carry. Until they choose, it is their own. */
+  sites?: readonly string[];
 }
 
 export interface StoredDataset {
   name: string;
   version: string;
   data: unknown;
+  /** The size of a site's data as JSON. */
+  bytes?: number;
 }
+
+/** Begins the name of a site's dataset, and sorts after all other names. */
+export const sitePrefix = '~';
 
 interface Schema extends DBSchema {
   session: { key: 'current'; value: Session };
@@ -84,6 +91,8 @@ interface StoredState {
   /** Oldest first. */
   actions: readonly StoredAction[];
   datasets: readonly StoredDataset[];
+  /** The sites' datasets have not been read yet. */
+  lacksSites?: boolean;
 }
 
 /** A copy of the database for rendering. Actions and datasets change together, so that nothing is shown twice or not at all. */
@@ -92,17 +101,20 @@ export const stored = createStore<StoredState>({ actions: [], datasets: [] });
 /** Whether a write has failed since the person last saved an action, usually because the phone's storage is full. */
 export const writeFailed = createStore(false);
 
-/** Copies the database into `stored`. The datasets are large, so they are read again only after a sync. */
-export async function loadStored(): Promise<void> {
+/**
+ * Copies the database into `stored`. The datasets are large, so they are read again only after a sync. Those of sites are the largest,
+ * and the start of the app leaves them for later.
+ */
+export async function loadStored({ lacksSites = false } = {}): Promise<void> {
   const transaction = (await database()).transaction(storeNames);
   const session = await transaction.objectStore('session').get('current');
   const actions = await transaction.objectStore('actions').getAll();
   const before = stored.get();
   const datasets =
-    session?.syncedAt === before.session?.syncedAt
+    session?.syncedAt === before.session?.syncedAt && before.lacksSites !== true
       ? before.datasets
-      : await transaction.objectStore('datasets').getAll();
-  stored.set({ session, actions: actions.sort((a, b) => Date.parse(a.at) - Date.parse(b.at)), datasets });
+      : await transaction.objectStore('datasets').getAll(lacksSites ? IDBKeyRange.upperBound(sitePrefix) : null);
+  stored.set({ session, actions: actions.sort((a, b) => Date.parse(a.at) - Date.parse(b.at)), datasets, lacksSites });
 }
 
 export type Transaction = IDBPTransaction<Schema, typeof storeNames, 'readwrite'>;

@@ -8,5 +8,8 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id "root"');
 
 // The browser opens the database while the rest of the app is evaluated.
-const loaded = Promise.all([loadStored(), loadDrafts()]).catch(() => writeFailed.set(true));
+const isFirstScreen = ['', '#/'].includes(location.hash);
+const loaded = Promise.all([loadStored({ lacksSites: isFirstScreen }), loadDrafts()]).catch(() =>
+  writeFailed.set(true),
+);
 void Promise.all([import('./shell/start'), loaded]).then(([{ start }]) => start(root));

@@ -2,7 +2,8 @@ import { ApiError, setExpectedUser } from '@/bridge/http';
 import { phoneApi } from '@/bridge/phone';
 import { pairingApi } from '@/bridge/phonePairing';
 import { createStore } from '@/lib/store';
-import { loadStored, stored, type StoredDataset, write } from './database';
+import { chosenSites } from './carriedSites';
+import { loadStored, sitePrefix, stored, type StoredDataset, write } from './database';
 import { checkParked, sendOutbox } from './delivery';
 import { loggedKeys } from './loggedKeys';
 import { deleteAction } from './outbox';
@@ -38,15 +39,20 @@ async function refreshSession(): Promise<void> {
   );
 }
 
+/** The keys of the datasets whose content the phone chooses. */
+const selections: Record<string, () => string[]> = { logged: loggedKeys, assets: () => chosenSites(stored.get()) };
+
 /** Downloads a dataset. It returns none if it is unchanged, or if the node's release does not have it. */
 async function downloadIfChanged(name: string): Promise<StoredDataset[]> {
   try {
+    const isSite = name.startsWith(sitePrefix);
     const { version, data } = await phoneApi.dataset(
-      name,
+      isSite ? 'site' : name,
       stored.get().datasets.find((held) => held.name === name)?.version,
-      name === 'logged' ? loggedKeys() : undefined,
+      isSite ? [name.slice(sitePrefix.length)] : selections[name]?.(),
     );
-    return data === undefined ? [] : [{ name, version, data }];
+    if (data === undefined) return [];
+    return [{ name, version, data, ...(isSite && { bytes: new Blob([JSON.stringify(data)]).size }) }];
   } catch (error) {
     if (error instanceof ApiError && error.code === 'not_found') return [];
     throw error;
@@ -56,11 +62,16 @@ async function downloadIfChanged(name: string): Promise<StoredDataset[]> {
 /** Replaces the datasets and, in the same transaction, retires the actions whose effect they include. */
 async function refreshDatasets(names: readonly string[]): Promise<void> {
   const changed = (await Promise.all(names.map(downloadIfChanged))).flat();
+  const before = stored.get();
+  const sites = chosenSites({ ...before, datasets: [...changed, ...before.datasets] }).map((code) => sitePrefix + code);
+  changed.push(...(await Promise.all(sites.map(downloadIfChanged))).flat());
+  const dropped = before.datasets.filter(({ name }) => name.startsWith(sitePrefix) && !sites.includes(name));
   await write(async (transaction) => {
     const session = await transaction.objectStore('session').get('current');
     if (session === undefined) return; // the phone was unpaired meanwhile
     await transaction.objectStore('session').put({ ...session, syncedAt: new Date().toISOString() }, 'current');
     for (const dataset of changed) await transaction.objectStore('datasets').put(dataset);
+    for (const { name } of dropped) await transaction.objectStore('datasets').delete(name);
     for (const action of await transaction.objectStore('actions').getAll()) {
       if (action.state === 'committed') await deleteAction(transaction, action.id);
       if (action.state === 'tentative') await transaction.objectStore('actions').put({ ...action, isInData: true });

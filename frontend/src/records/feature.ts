@@ -54,6 +54,8 @@ export interface NavEntry extends RouteTarget {
   group?: NavGroup;
   /** the permissions of those who use the screen; for somebody with none of them, it is listed under More */
   usedWith?: readonly string[];
+  /** the sidebar of an organisation with one site leaves it out */
+  needsSeveralSites?: true;
   /** a count shown next to the label */
   badge?: ComponentType;
 }

@@ -130,7 +130,10 @@ func register(router *web.Router, s *web.Server) {
 	)
 
 	// The assets are a dataset of their own, so that a scan does not resend them.
-	web.HandlePhoneData(router, "assets", "List the assets of your site, work and stocktakes", assetservice.PhoneAssets)
+	web.HandlePhoneSelection(
+		router, "assets", "List the assets of your site, work and stocktakes, and of the sites whose codes are the keys", assetservice.PhoneAssets,
+	)
+	web.HandlePhoneAction(router, "hand-over", "Check an asset out or in, with a signed receipt", assetservice.HandOverFromPhone)
 	web.HandlePhoneData(router, "stocktakes", "List your open stocktakes and those of your site", assetservice.BuildPhoneStocktakes)
 	web.HandlePhoneAction(router, "stocktake-start", "Start or join a stocktake", assetservice.StartRound)
 	web.HandlePhoneAction(router, "stocktake-scan", "Record an asset as seen in a stocktake, or undo that", assetservice.RecordSighting)

@@ -29,6 +29,7 @@ type Handover struct {
 	Assets    []record.ID
 	Until     record.Value // the last day of a loan, or empty
 	Location  string       // empty leaves the assets where they are
+	Signature record.Value // an entry for the receipt's attachments, or empty
 }
 
 // Drafts returns the business action that updates the assets and creates the receipt, and the receipt's id. It fails with the first
@@ -39,6 +40,9 @@ func (h Handover) Drafts(d *desk.Desk, actor desk.Actor) (drafts []record.Draft,
 		trait.FieldTitle: receiptTitle(d.Records(), h.Assets), supply.FieldDirection: record.Text(h.Direction),
 		supply.FieldPerson: record.Ref(h.Person), supply.FieldReturnBy: h.Until,
 	}}
+	if len(h.Signature) > 0 {
+		receipt.Items = map[string][]record.Value{attachment.Field: {h.Signature}}
+	}
 	for i, handed := range h.Assets {
 		if slices.Contains(h.Assets[:i], handed) {
 			continue
@@ -50,8 +54,11 @@ func (h Handover) Drafts(d *desk.Desk, actor desk.Actor) (drafts []record.Draft,
 		}
 		drafts = append(drafts, updates...)
 	}
+	if len(drafts) > 0 && d.SyncsSite(drafts[0].Space.Site()) {
+		receipt.Site = drafts[0].Space.Site() // where the people who look after the asset find it
+	}
 	creation, id, err := d.CreationDraft(actor, receipt)
-	if err == nil {
+	if creation.Blobs = attachment.Blobs(creation.Mutations); err == nil {
 		err = d.CheckLocally(op, creation)
 	}
 	return desk.AsOneAction(append(drafts, creation)), id, err

@@ -2,7 +2,6 @@ package service
 
 import (
 	"cmp"
-	"context"
 	"maps"
 	"slices"
 	"time"
@@ -41,17 +40,23 @@ type PhoneListedAsset struct {
 	Serial    string           `json:"serial,omitempty"`
 	Model     string           `json:"model,omitempty"`
 	Location  string           `json:"location,omitempty"`
+	Site      string           `json:"site,omitempty" doc:"the code of its site"`
+	Around    []string         `json:"around,omitempty" doc:"the locations above its own"`
 	User      string           `json:"user,omitempty"`
+	UserID    string           `json:"userId,omitempty"`
 	Warranty  time.Time        `json:"warranty,omitzero" doc:"the last day of the warranty"`
 	Lent      bool             `json:"lent,omitempty"`
 	Conflicts []site.FieldView `json:"conflicts,omitempty" doc:"the fields with a sync conflict"`
 	Former    []string         `json:"formerCodes,omitempty" doc:"the codes on labels from before a move or a merge"`
 }
 
-// PhoneAssets returns the first maxPhoneAssets assets that a person may come across.
-func PhoneAssets(_ context.Context, v *site.Services) (PhoneAssetList, error) {
+// PhoneAssets returns the first maxPhoneAssets assets that a person may come across. sites are the codes of those that the phone carries.
+func PhoneAssets(v *site.Services, sites []string) (PhoneAssetList, error) {
 	r := v.NewReadContext()
-	ids := assetsByRelevance(r)
+	if !v.Desk.IsAgent(v.Actor.Person) {
+		sites = nil
+	}
+	ids := assetsByRelevance(r, append(sites, v.Actor.Site))
 	list := PhoneAssetList{Assets: []PhoneListedAsset{}, Statuses: map[string]PhoneAssetStatus{}, Total: len(ids)}
 	table, former := v.Tables.For(asset.Asset), formerCodes(r)
 	for _, id := range slices.SortedFunc(slices.Values(ids[:min(len(ids), maxPhoneAssets)]), compareIDs) {
@@ -60,7 +65,7 @@ func PhoneAssets(_ context.Context, v *site.Services) (PhoneAssetList, error) {
 			continue
 		}
 		view := phoneListedAsset(v, table, &row)
-		view.Former = former[id]
+		view.Former, view.Around = former[id], LocationsAt(r.Cache, view.Site).Around(view.Location)
 		if row.Conflicts > 0 {
 			view.Conflicts = conflictingFields(r, id)
 		}
@@ -73,9 +78,9 @@ func PhoneAssets(_ context.Context, v *site.Services) (PhoneAssetList, error) {
 	return list, r.Cache.Err()
 }
 
-// assetsByRelevance returns the assets of the person's work, of their stock-takes and of their site, in that order. The site's retired
+// assetsByRelevance returns the assets of the person's work, of their stock-takes and of some sites, in that order. The sites' retired
 // assets come last.
-func assetsByRelevance(r *site.ReadContext) (ids []record.ID) {
+func assetsByRelevance(r *site.ReadContext, sites []string) (ids []record.ID) {
 	added := map[record.ID]bool{}
 	add := func(group ...record.ID) {
 		slices.SortFunc(group, compareIDs)
@@ -92,14 +97,10 @@ func assetsByRelevance(r *site.ReadContext) (ids []record.ID) {
 	tallies, _ := openTallies(r)
 	for _, tally := range tallies {
 		add(slices.Collect(maps.Keys(tally.seenAssets()))...)
-		add(slices.DeleteFunc(tally.expectedAssets(), func(id record.ID) bool { // another site may have a building of the same name
-			row, _ := table.Row(id)
-			return row.Space.Site() != tally.rounds[0].Space.Site()
-		})...)
+		add(tally.expectedAssets()...)
 	}
-	site := []string{r.Actor.Site}
-	add(table.Matching(map[string][]string{query.FacetSite: site, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}})...)
-	add(table.Matching(map[string][]string{query.FacetSite: site})...)
+	add(table.Matching(map[string][]string{query.FacetSite: sites, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}})...)
+	add(table.Matching(map[string][]string{query.FacetSite: sites})...)
 	return ids
 }
 
@@ -112,6 +113,7 @@ func phoneListedAsset(v *site.Services, table *query.Table, row *query.Row) Phon
 		ID: row.ID.String(), Title: row.Title, Number: cmp.Or(row.Number, row.Provisional), Status: value(asset.FieldStatus),
 		Tag: value(asset.FieldTag), Serial: value(asset.FieldSerial), Location: value(asset.FieldLocation), User: userName(v, table, row),
 		Model: site.JoinNonEmpty(" ", value(asset.FieldManufacturer), value(asset.FieldModel)),
+		Site:  row.Space.Site(), UserID: value(asset.FieldUser),
 	}
 	view.Lent = isLent(v, view.Status, row.ID)
 	if until := table.Date(row, asset.FieldWarrantyUntil); until != 0 {

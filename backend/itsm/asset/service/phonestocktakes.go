@@ -32,6 +32,7 @@ type PhoneStocktakes struct {
 
 // PhoneStocktake is what everybody has scanned at a location. The phone compares it with its list of assets.
 type PhoneStocktake struct {
+	Site    string        `json:"site,omitempty" doc:"the code of its site"`
 	Place   string        `json:"place"`
 	Rounds  []PhoneRound  `json:"rounds" doc:"earliest first"`
 	Seen    []string      `json:"seen" doc:"the ids of the scanned assets"`
@@ -51,6 +52,7 @@ type PhoneRound struct {
 // PhoneRoundStart creates the person's round at a location.
 type PhoneRoundStart struct {
 	Place string `json:"place" minLength:"1" maxLength:"200"`
+	Site  string `json:"site,omitempty" doc:"a site's code; defaults to the person's"`
 }
 
 // PhoneSighting records that the action's record, an asset, was seen in a round.
@@ -109,7 +111,8 @@ func BuildPhoneStocktakes(_ context.Context, v *site.Services) (PhoneStocktakes,
 	data := PhoneStocktakes{Stocktakes: []PhoneStocktake{}, HasMore: hasMore, MayCount: rights.Edit}
 	for _, tally := range tallies {
 		view := PhoneStocktake{
-			Place: tally.place, Seen: sortedIDTexts(maps.Keys(tally.seenAssets())), Unknown: append([]UnknownCode{}, tally.unknown...),
+			Site: tally.site, Place: tally.place, Seen: sortedIDTexts(maps.Keys(tally.seenAssets())),
+			Unknown: append([]UnknownCode{}, tally.unknown...),
 		}
 		for _, round := range tally.rounds {
 			scanned := tally.assetsSeenIn(round.ID)
@@ -137,10 +140,10 @@ func sortedIDTexts(ids iter.Seq[record.ID]) []string {
 	return texts
 }
 
-// StartRound creates a round at the person's site. It joins other people's rounds at the same location by the usual rule.
+// StartRound creates a round. It joins other people's rounds at the same location by the usual rule.
 func StartRound(ctx context.Context, v *site.Services, action phone.Action, in *PhoneRoundStart) error {
 	_, err := v.Desk.Create(ctx, v.Actor, desk.Creation{
-		ID: action.Record, Kind: stocktake.Round,
+		ID: action.Record, Kind: stocktake.Round, Site: v.Desk.Records().SiteNamed(in.Site),
 		Fields: map[string]record.Value{stocktake.FieldLocation: record.Text(strings.TrimSpace(in.Place))},
 	})
 	return err

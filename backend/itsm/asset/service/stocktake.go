@@ -11,12 +11,14 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/asset/stocktake"
+	"holdfast/backend/itsm/branch"
 	"holdfast/backend/site"
 )
 
@@ -33,6 +35,7 @@ type RoundView struct {
 type CountedAsset struct {
 	site.RecordSummary
 	Tag      string   `json:"tag"`
+	Site     string   `json:"site,omitempty" doc:"the code of its site"`
 	Location string   `json:"location" doc:"the expected location"`
 	User     string   `json:"user"`
 	By       []string `json:"by" doc:"the people who recorded the asset as seen"`
@@ -54,6 +57,7 @@ type UnknownCode struct {
 
 // Stocktake combines all rounds at a location, listing each asset once.
 type Stocktake struct {
+	Site      string        `json:"site" doc:"the code of its site"`
 	Place     string        `json:"place"`
 	Rounds    []RoundView   `json:"rounds" doc:"earliest first"`
 	Expected  int           `json:"expected" doc:"the devices expected at this location"`
@@ -81,7 +85,8 @@ type ScanResult struct {
 // stocktakeTally combines the rounds of one stock-take.
 type stocktakeTally struct {
 	*site.Services
-	place          string
+	site, place    string
+	locations      branch.Locations
 	rounds         []*record.State
 	isComplete     bool
 	counterByRound map[record.ID]string // the name of the person counting, by round
@@ -106,7 +111,7 @@ func LoadTally(v *site.Services, round *record.State) (*stocktakeTally, error) {
 func newTally(v *site.Services, round *record.State, candidates []*record.State) *stocktakeTally {
 	c := &stocktakeTally{
 		Services: v, place: round.Shown(stocktake.FieldLocation).AsText(), counterByRound: map[record.ID]string{},
-		found: map[record.ID][]record.ID{},
+		found: map[record.ID][]record.ID{}, site: round.Space.Site(), locations: LocationsAt(v.Desk.Records(), round.Space.Site()),
 	}
 	states := map[record.ID]*record.State{round.ID: round}
 	roundInfos := []stocktake.RoundInfo{stocktake.RoundInfoOf(round)}
@@ -208,16 +213,31 @@ func (t *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
 	return t.Tables.For(asset.Asset).Matching(map[string][]string{asset.FieldSeenIn: {round.String()}})
 }
 
+// LocationsAt returns the tree of locations of the site with a code.
+func LocationsAt(records *desk.RecordCache, code string) branch.Locations {
+	type key string
+	return desk.Memoise(records, key(code), func() branch.Locations {
+		return branch.NewLocations(records.Find(identity.Location, map[string][]string{query.FacetSite: {code}}))
+	})
+}
+
+// covers reports whether a location at the stock-take's site lies within its place, by its name or by the tree of locations.
+func (t *stocktakeTally) covers(location string) bool {
+	return slices.ContainsFunc(append(t.locations.Around(location), location), func(name string) bool {
+		return stocktake.IsWithin(name, t.place)
+	})
+}
+
 // expectedAssets returns the assets that should be at the location: in stock or in use, but not on order or in repair.
 func (t *stocktakeTally) expectedAssets() []record.ID {
 	table := t.Tables.For(asset.Asset)
-	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool {
-		return !stocktake.IsWithin(location, t.place)
-	})
+	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool { return !t.covers(location) })
 	if len(places) == 0 {
 		return nil
 	}
-	here := table.Matching(map[string][]string{asset.FieldLocation: places, query.FacetPhase: {string(workflow.Open)}})
+	here := table.Matching(map[string][]string{
+		asset.FieldLocation: places, query.FacetSite: {t.site}, query.FacetPhase: {string(workflow.Open)},
+	})
 	return slices.DeleteFunc(here, func(id record.ID) bool { return t.RecordSummary(id).Status == asset.Ordered })
 }
 
@@ -227,7 +247,7 @@ func (t *stocktakeTally) outcome(device *CountedAsset) string {
 	switch {
 	case device.StatusPhase == string(workflow.Closed):
 		return groupRetired
-	case stocktake.IsWithin(device.Location, t.place):
+	case t.covers(device.Location) && device.Site == t.site:
 		return groupFound
 	}
 	return groupElsewhere
@@ -242,7 +262,7 @@ func countedAssetView(v *site.Services, id record.ID, by []string) CountedAsset 
 		return view
 	}
 	view.Tag, view.Location = firstValue(table, &row, asset.FieldTag), firstValue(table, &row, asset.FieldLocation)
-	view.User, view.Pending = userName(v, table, &row), row.Pending
+	view.User, view.Pending, view.Site = userName(v, table, &row), row.Pending, row.Space.Site()
 	return view
 }
 

@@ -11,6 +11,7 @@ import (
 
 // ListedStocktake summarises all rounds of one stock-take.
 type ListedStocktake struct {
+	Site  string    `json:"site" doc:"the code of its site"`
 	ID    string    `json:"id" doc:"the id of one of its rounds, preferably an open one"`
 	Place string    `json:"place"`
 	Begun time.Time `json:"begun"`
@@ -30,7 +31,7 @@ func ListStocktakes(_ context.Context, r *site.ReadContext) (StocktakeList, erro
 	}
 	list := StocktakeList{Stocktakes: []ListedStocktake{}}
 	for _, group := range slices.Backward(stocktake.Group(rounds)) {
-		entry := ListedStocktake{ID: group[0].ID.String(), Place: group[0].Place, Begun: group[0].Begun.Time()}
+		entry := ListedStocktake{ID: group[0].ID.String(), Site: group[0].Site, Place: group[0].Place, Begun: group[0].Begun.Time()}
 		isComplete := stocktake.IsComplete(group)
 		for _, round := range group {
 			if !round.IsFinished && !isComplete {

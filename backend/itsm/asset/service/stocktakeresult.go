@@ -84,7 +84,7 @@ func (t *stocktakeTally) lines() (lines []finishing.Line) {
 // View returns the stock-take's rounds, its unknown codes, and its assets by outcome, with a total and up to maxAssets entries for each. A
 // completed one shows them as they were then.
 func (t *stocktakeTally) View(ctx context.Context, r *site.ReadContext, maxAssets int) Stocktake {
-	view := Stocktake{Place: t.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, t.unknown...)}
+	view := Stocktake{Site: t.site, Place: t.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, t.unknown...)}
 	describe := func(line finishing.Line) CountedAsset {
 		return countedAssetView(t.Services, line.Record, t.counters(line.By))
 	}

@@ -22,6 +22,7 @@ import (
 // SupplyView is a consumable that is stocked by quantity.
 type SupplyView struct {
 	site.RecordSummary
+	Site     string `json:"site" doc:"the code of its site"`
 	Store    string `json:"store"`
 	Quantity int64  `json:"quantity"`
 	Minimum  int64  `json:"minimum" doc:"the reorder level; 0 if none is set"`
@@ -34,8 +35,7 @@ func buildSupplyView(v *site.Services, state *record.State) SupplyView {
 	quantity, minimum := state.Fields[supply.FieldQuantity].Sum, state.Shown(supply.FieldMinimum).AsInteger()
 	return SupplyView{
 		RecordSummary: site.RecordSummary{ID: state.ID.String(), Kind: state.Kind, Title: state.Shown(trait.FieldTitle).AsText()},
-		Store: state.Shown(supply.FieldLocation).
-			AsText(),
+		Site:          state.Space.Site(), Store: state.Text(supply.FieldLocation),
 		Quantity: quantity, Minimum: minimum, Low: supply.NeedsReorder(quantity, minimum), Pending: state.Pending > 0,
 	}
 }

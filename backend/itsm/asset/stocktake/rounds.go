@@ -26,6 +26,7 @@ const nameBased = 5
 // RoundInfo is the part of a round that decides which stock-take it belongs to.
 type RoundInfo struct {
 	ID    record.ID
+	Site  string
 	Place string
 	Begun clock.Stamp
 	// Stored holds when its results were stored, and Resumed when it was reopened.
@@ -78,12 +79,13 @@ func (r *RoundInfo) wasFinal(at clock.Stamp) bool {
 	return slices.ContainsFunc(r.Stored, func(stored clock.Stamp) bool { return r.wasValid(stored, at) })
 }
 
-// Group returns the rounds of each stock-take, earliest first. They are at the same location, and each began within MaxRoundGap of the
-// previous one, before all others were final. People therefore need no prior coordination, and every device computes the same groups.
+// Group returns the rounds of each stock-take, earliest first. They are at the same location of one site, and each began within
+// MaxRoundGap of the previous one, before all others were final. People therefore need no prior coordination, and every device computes
+// the same groups.
 func Group(rounds []RoundInfo) (groups [][]RoundInfo) {
 	byPlace := map[string][]int{}
 	for _, round := range slices.SortedFunc(slices.Values(rounds), compareRounds) {
-		place, joined := normalizeLocation(round.Place), -1
+		place, joined := round.Site+" "+normalizeLocation(round.Place), -1
 		for _, at := range byPlace[place] {
 			group := groups[at]
 			isJoined := func(other RoundInfo) bool {
@@ -125,6 +127,7 @@ func RelatedRounds(id record.ID, rounds []RoundInfo) []RoundInfo {
 // RoundInfoOf reads a stock-take round from its record.
 func RoundInfoOf(state *record.State) RoundInfo {
 	info := RoundInfo{ID: state.ID, Place: state.Shown(FieldLocation).AsText(), Begun: state.Created.When(), Origin: state.Created}
+	info.Site = state.Space.Site()
 	info.IsFinished, info.Results = state.Text(trait.FieldStatus) == Finished, state.Fields[trait.FieldFinalResults].Items
 	for _, part := range info.Results {
 		info.Stored = append(info.Stored, part.When())

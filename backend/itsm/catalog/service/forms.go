@@ -65,14 +65,17 @@ type FormState struct {
 }
 
 // FormsOf returns the request forms of a service, or none if it cannot be ordered.
-func FormsOf(v *site.Services, service *record.State) []RequestForm {
+func FormsOf(v *site.Services, service *record.State) []RequestForm { return FormsAt(v, service, "") }
+
+// FormsAt is like FormsOf for a requester at the site with a code. For "" it returns the forms of all sites.
+func FormsAt(v *site.Services, service *record.State, code string) []RequestForm {
 	all := []RequestForm{}
 	if !catalog.IsOrderable(service) {
 		return all
 	}
 	forms := v.Config.Published().Forms()
 	for i := range forms {
-		if offersForm(v, service, &forms[i]) {
+		if offersForm(v, service, &forms[i]) && isOfferedAt(v, service, &forms[i], code) {
 			view := FormView(&forms[i])
 			view.Presets = presetsOf(v, &forms[i])
 			view.Approvers = approverLabels(forms[i].Approval.With(approval.GroupsOfService(service)...))
@@ -85,6 +88,11 @@ func FormsOf(v *site.Services, service *record.State) []RequestForm {
 // offersForm reports whether a form belongs to a service.
 func offersForm(v *site.Services, service *record.State, f *form.Form) bool {
 	return f.ForAllServices() || v.Desk.Refers(service, f.File, f.Services...)
+}
+
+// isOfferedAt reports whether neither a service nor its form is limited to other sites. Everything is offered at the site "".
+func isOfferedAt(v *site.Services, service *record.State, f *form.Form, code string) bool {
+	return code == "" || v.Desk.Records().ConcernsSite(service, code) && (len(f.Sites) == 0 || v.Desk.IsAmongSites(code, f.File, f.Sites))
 }
 
 // FormView converts a configured request form to its API view, with formatted prices.
@@ -189,6 +197,12 @@ func BuildRequest(
 			fault.Conflict, op,
 			i18n.T("catalog.formNotOffered", "This request is currently not available for the service. Contact the service owner."),
 		)
+	}
+	records := v.Desk.Records()
+	if home := records.HomeSite(records.Get(requester)); !isOfferedAt(v, service, f, home) {
+		return desk.Creation{}, fault.New(fault.Conflict, op, i18n.T(
+			"catalog.formNotAtSite", "This request is not offered at the requester's site, {{.site}}. Contact the service owner.", "site", home,
+		))
 	}
 	withRequester := maps.Clone(submitted)
 	if person := v.Ref(requester); person != nil && withRequester != nil && withRequester[form.RequesterKey] == "" {

@@ -38,6 +38,7 @@ func periodShape() config.Shape {
 		config.Optional("classes", config.List("only for assets of these classes", config.Text("a class's key"))),
 		config.Optional("assets", config.List("only for these assets", config.Text("an asset tag, a number or a name"))),
 		config.Optional("services", config.List("only for the assets that these services run on", config.Text("a service's name"))),
+		config.SitesField("only for the assets of these sites, and for their changes that name no asset"),
 	)
 }
 
@@ -59,6 +60,7 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 		Classes  []string `yaml:"classes"`
 		Assets   []string `yaml:"assets"`
 		Services []string `yaml:"services"`
+		Sites    []string `yaml:"sites"`
 	}
 	d := l.Read(file, &content)
 	if d == nil {
@@ -68,7 +70,7 @@ func loadPeriod(l *config.Loader, file string) (change.Period, bool) {
 	period := change.Period{
 		File: file,
 		Key:  config.KeyOf(file), Label: content.Label, Blackout: content.Blackout,
-		Classes: content.Classes, Assets: content.Assets, Services: content.Services,
+		Classes: content.Classes, Assets: content.Assets, Services: content.Services, Sites: content.Sites,
 	}
 	d.CheckAllAllowed("classes", content.Classes, assetconfig.ClassKeys(l.Configuration()), config.UnknownClass)
 	ways := slices.DeleteFunc([]bool{

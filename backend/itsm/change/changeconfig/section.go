@@ -9,6 +9,7 @@ import (
 
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/catalog"
@@ -65,7 +66,9 @@ func Rules(c *config.Configuration) *change.Rules {
 // namedRecords returns the assets and services to which maintenance windows and freezes apply.
 func namedRecords(c *config.Configuration) (all []config.NamedRecord) {
 	for _, period := range Rules(c).Periods {
-		for kind, names := range map[string][]string{asset.Asset: period.Assets, catalog.Service: period.Services} {
+		for kind, names := range map[string][]string{
+			asset.Asset: period.Assets, catalog.Service: period.Services, identity.Site: period.Sites,
+		} {
 			for _, name := range names {
 				all = append(all, config.NamedRecord{File: period.File, Label: period.Label, Kind: kind, Name: name})
 			}

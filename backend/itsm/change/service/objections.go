@@ -71,7 +71,9 @@ func releaseObjection(d *desk.Desk, state *record.State, to string, value desk.F
 	case release.Approve:
 		why = releaseFreeze(d, state, change.ScheduleOf(state, value))
 	case release.Deploy:
-		now := &change.Planned{Start: d.Now(), End: d.Now().Add(time.Minute), Services: state.Refs(change.FieldServices)}
+		now := &change.Planned{
+			Start: d.Now(), End: d.Now().Add(time.Minute), Services: state.Refs(change.FieldServices), Site: state.Space.Site(),
+		}
 		why = releaseFreeze(d, state, now)
 		if titles := changesOfRelease(d, state, change.IsBeforeApproval); titles != "" {
 			why = i18n.T(

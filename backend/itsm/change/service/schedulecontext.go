@@ -47,6 +47,13 @@ func WindowsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules) (windows
 		if !period.AppliesToAll() {
 			window.AssetFilter = impact.MemoizeByID(func(id record.ID) bool { return periodAppliesTo(d, tables, period, id) })
 		}
+		if len(period.Sites) > 0 {
+			window.SiteFilter = func(code string) bool { return d.IsAmongSites(code, period.File, period.Sites) }
+			window.SiteOf = func(id record.ID) string {
+				row, _ := tables.Row(id)
+				return row.Space.Site()
+			}
+		}
 		windows = append(windows, window)
 	}
 	return windows
@@ -56,7 +63,7 @@ func WindowsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules) (windows
 func PlannedRow(table *query.Table, row *query.Row) change.Planned {
 	planned := change.Planned{
 		ID: row.ID, Start: clock.TimeOrZero(table.Date(row, trait.FieldStart)), End: clock.TimeOrZero(table.Date(row, trait.FieldEnd)),
-		Emergency: slices.Contains(table.Values(row, change.FieldType), change.Emergency),
+		Emergency: slices.Contains(table.Values(row, change.FieldType), change.Emergency), Site: row.Space.Site(),
 	}
 	refs := func(field string) (ids []record.ID) {
 		for _, key := range table.Values(row, field) {

@@ -50,7 +50,7 @@ func listDelays(_ context.Context, r *site.ReadContext, _ time.Time) ([]site.Del
 
 // countStatusMails counts the emails that the tentative updates of an outage cause, except those that a fallback account has sent.
 func countStatusMails(r *site.ReadContext, state *record.State) (count int) {
-	subscribers := continuityservice.Subscribers(r.Cache, continuityservice.AffectedServices(r, state))
+	subscribers := continuityservice.Subscribers(r.Cache, state, continuityservice.AffectedServices(r, state))
 	for _, update := range continuityservice.UpdatesToSend(r.Cache, state, false) {
 		if !r.Desk.IsTentative(state.ID, update.Edit) {
 			continue

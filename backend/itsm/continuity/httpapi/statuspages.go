@@ -24,7 +24,7 @@ func downloadStatusHTML(
 		return nil, err
 	}
 	page := htmldoc.New(letter)
-	continuityservice.BuildStatusBoard(r, in.Days).Render(page, localizer)
+	continuityservice.BuildStatusBoard(r.At(in.Site), in.Days).Render(page, localizer)
 	return web.Download(site.MediaHTML, "status.html", func(_ context.Context, w io.Writer) error { return page.Write(w) }), nil
 }
 

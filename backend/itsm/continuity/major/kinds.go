@@ -2,6 +2,7 @@
 package major
 
 import (
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -64,6 +65,7 @@ func Kinds() []record.Kind {
 				MarkdownEntries: true,
 			},
 			{Name: FieldResult, Label: "Outcome and lessons learnt", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+			identity.ForSites("Affected sites"),
 		},
 	}, trait.Numbered, trait.Titled, trait.HasWorkflow, trait.HasComments, trait.Linked, trait.Finishable)}
 }

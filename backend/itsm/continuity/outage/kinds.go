@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -48,6 +49,7 @@ func Kinds() []record.Kind {
 			{Name: FieldNextUpdate, Label: "Next update", Rule: register, Type: record.TypeInstant},
 			{Name: trait.FieldEnd, Label: "End", Rule: register, Type: record.TypeInstant, Start: trait.FieldStart},
 			{Name: trait.FieldAlertLog, Label: "Alert log", Rule: record.RuleList, Type: record.TypeEntry},
+			identity.ForSites("Affected sites"),
 		},
 	}, trait.Numbered, trait.Linked)}
 }

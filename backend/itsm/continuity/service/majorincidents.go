@@ -12,6 +12,7 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -37,12 +38,40 @@ func majorRecords(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	return Declarations(records, state), records.Err()
 }
 
-// cascadeMajorStatus returns the edits of other records that follow from a major incident's change of status.
+// cascadeMajorStatus returns the edits of other records that follow from a major incident's change of status or sites.
 func cascadeMajorStatus(d *desk.Desk, actor desk.Actor, state *record.State, edit *desk.Intent) ([]record.Draft, error) {
 	flag, flagErr := cascadeMajorFlag(d, actor, state, edit.Mutations)
 	shared, sharedErr := cascadeToPrimary(d, actor, state, edit.Mutations)
 	resumed, err := resumeOutages(d, actor, state, edit)
-	return slices.Concat(flag, shared, resumed), cmp.Or(flagErr, sharedErr, err)
+	moved, sitesErr := cascadeSites(d, actor, state, edit.Mutations)
+	return slices.Concat(flag, shared, resumed, moved), cmp.Or(flagErr, sharedErr, err, sitesErr)
+}
+
+// cascadeSites passes a change of a major incident's sites on to its outages that have not ended.
+func cascadeSites(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) (drafts []record.Draft, err error) {
+	changes := slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return m.Field != identity.FieldForSites })
+	if len(changes) == 0 {
+		return nil, nil
+	}
+	for _, related := range d.Records().Linked(outage.Kind, state) {
+		intent := desk.Intent{Record: related.ID}
+		for _, change := range changes {
+			m := record.Mutation{Op: change.Op, Record: related.ID, Field: change.Field, Value: change.Value}
+			if slices.Contains(related.Refs(m.Field), m.Value.AsRef()) == (m.Op == record.OpRemove) {
+				related.FillSeen(&m)
+				intent.Mutations = append(intent.Mutations, m)
+			}
+		}
+		if len(intent.Mutations) == 0 || outage.FromRecord(related).HasEnded(d.Now()) {
+			continue
+		}
+		edits, err := d.EditDrafts(actor, intent)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, edits...)
+	}
+	return drafts, nil
 }
 
 func isRejected(state *record.State) bool { return state.Text(trait.FieldStatus) == major.Rejected }
@@ -218,6 +247,7 @@ func statusPageDrafts(
 	}
 	fields[trait.FieldTitle], fields[outage.FieldExtent] = record.Text(heading), record.Text(outage.Down)
 	elements := map[string][]record.Value{record.FieldLinks: {record.Link{As: link.RelatesTo, To: state.ID}.Value()}}
+	elements[identity.FieldForSites] = desk.ValuesIn(state, identity.FieldForSites)
 	start := incident.Created.When()
 	for _, member := range declarationOf(records, state).group() {
 		if member.isWithdrawn && member.ID != state.ID {

@@ -2,10 +2,14 @@ package service
 
 import (
 	"cmp"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"holdfast/backend/core/clock"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/continuity/outage"
@@ -19,16 +23,63 @@ type knownOutage struct {
 	outage.Report
 	view    OutageView
 	records []*record.State // of a reported outage
+	sites   []string        // the sorted codes of the sites to which it is limited
 }
 
 // knownOutages returns the service outages that had not ended by from, taken from outage records, activated continuity plans and monitoring
-// alerts, without merging them. Their services include the dependent ones.
+// alerts, without merging them. Their services include the dependent ones. Those of other sites than r.Sites are left out.
 func knownOutages(r *site.ReadContext, from time.Time) []knownOutage {
 	all := slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from))
+	all = slices.DeleteFunc(all, func(known knownOutage) bool { return !reachesAny(known.sites, r.Sites) })
 	for i := range all {
 		all[i].Services = withDependants(r, all[i].Services)
 	}
 	return all
+}
+
+// reachesAny reports whether an outage at some sites concerns one of the wanted ones. In either list, none means all.
+func reachesAny(sites, wanted []string) bool {
+	return len(sites) == 0 || len(wanted) == 0 ||
+		slices.ContainsFunc(sites, func(code string) bool { return slices.Contains(wanted, code) })
+}
+
+// AffectedSites returns the sorted codes of the sites that an outage record and its duplicates name, or none if it affects all.
+func AffectedSites(records *desk.RecordCache, state *record.State) (codes []string) {
+	for _, one := range CombinedOutage(records, state).Records {
+		named := records.SitesNamedBy(one)
+		if len(named) == 0 {
+			return nil
+		}
+		codes = append(codes, named...)
+	}
+	slices.Sort(codes)
+	return slices.Compact(codes)
+}
+
+// siteRefs returns the sites with the given codes.
+func siteRefs(r *site.ReadContext, codes []string) (refs []site.Ref) {
+	for _, code := range codes {
+		if state := r.Cache.Site(code); state != nil {
+			refs = append(refs, site.Ref{ID: state.ID.String(), Kind: state.Kind, Title: state.Text(trait.FieldTitle)})
+		}
+	}
+	return refs
+}
+
+// consolidatedBySites consolidates the outages of each set of sites by themselves, so that one branch's message never stands for another's.
+func consolidatedBySites(r *site.ReadContext, all []knownOutage) (entries []knownOutage) {
+	groups := map[string][]knownOutage{}
+	for _, known := range all {
+		key := strings.Join(known.sites, " ")
+		if len(r.Sites) == 1 { // they all affect the reader's site
+			key = ""
+		}
+		groups[key] = append(groups[key], known)
+	}
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		entries = append(entries, consolidated(r, groups[key])...)
+	}
+	return entries
 }
 
 // consolidated merges outages into the entries of the status page, in which no service has more than one ongoing outage. Those that
@@ -80,7 +131,7 @@ func reportedOutages(r *site.ReadContext, from time.Time) (known []knownOutage) 
 			view.Message, view.NextUpdate = lastMessage(r, combined.Records), time.Time{}
 		}
 		known = append(known, knownOutage{
-			records: combined.Records,
+			records: combined.Records, sites: AffectedSites(r.Cache, state),
 			Report: outage.Report{
 				Outage: combined.Outage, ID: id, Source: outage.Reported, Services: combined.Services,
 				Expected: cmp.Or(combined.To, state.Time(outage.FieldExpected)), Updated: outage.WrittenAt(state).Time(),
@@ -110,6 +161,10 @@ func eventOutages(r *site.ReadContext, from time.Time) (known []knownOutage) {
 		}
 		event := plan.EventOf(records)
 		forecast := event.Forecast(plan.RolesOf(r.Cache, event.Steps), cmp.Or(event.Ended, r.AsOf))
+		var sites []string
+		if activated := r.Cache.Get(state.Ref(plan.FieldPlan)); activated != nil && r.Cache.Get(activated.Ref(plan.FieldSite)) != nil {
+			sites = []string{r.Cache.Get(activated.Ref(plan.FieldSite)).Text(identity.FieldCode)}
+		}
 		for _, service := range plan.RestoredServices(event.Steps) {
 			period := outage.Outage{Extent: outage.Down, From: event.Start}
 			back := forecast.RestoredAt[service]
@@ -119,7 +174,7 @@ func eventOutages(r *site.ReadContext, from time.Time) (known []knownOutage) {
 			named := site.Ref{ID: state.ID.String(), Kind: state.Kind, Title: r.Ref(service).TitleOrEmpty()}
 			known = append(known, knownOutage{
 				Report: outage.Report{Outage: period, ID: state.ID, Source: outage.Plan, Services: []record.ID{service}, Expected: back},
-				view:   OutageView{Outage: named},
+				view:   OutageView{Outage: named}, sites: sites,
 			})
 		}
 	}

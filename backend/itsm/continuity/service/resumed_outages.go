@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/clock"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/link"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -60,8 +61,9 @@ func recurrenceOf(ended, cause *record.State, start time.Time) desk.Creation {
 			trait.FieldStart: record.Instant(clock.At(start)),
 		},
 		Elements: map[string][]record.Value{
-			outage.FieldServices: desk.ValuesIn(ended, outage.FieldServices),
-			record.FieldLinks:    {record.Link{As: link.RelatesTo, To: cause.ID}.Value()},
+			outage.FieldServices:   desk.ValuesIn(ended, outage.FieldServices),
+			identity.FieldForSites: desk.ValuesIn(ended, identity.FieldForSites),
+			record.FieldLinks:      {record.Link{As: link.RelatesTo, To: cause.ID}.Value()},
 		},
 	}
 }

@@ -21,7 +21,7 @@ type StatusBoard struct {
 	Zone     string          `json:"zone" doc:"the time zone of the times in the text"`
 	Days     int             `json:"days" doc:"the number of days of availability and past outages"`
 	Services []ServiceStatus `json:"services" doc:"live services and all those affected by an outage, failing ones first"`
-	Current  []OutageView    `json:"current" doc:"no service is in more than one"`
+	Current  []OutageView    `json:"current" doc:"at one site, no service is in more than one"`
 	Coming   []OutageView    `json:"coming"`
 	Past     []OutageView    `json:"past" doc:"the newest first"`
 	Text     string          `json:"text" doc:"a plain-text summary to read out or paste"`
@@ -50,6 +50,7 @@ type OutageView struct {
 	Expected   time.Time  `json:"expected,omitzero"`
 	NextUpdate time.Time  `json:"nextUpdate,omitzero"`
 
+	Sites   []site.Ref     `json:"sites,omitempty" doc:"absent if it affects all sites"`
 	Updates []OutageUpdate `json:"updates,omitempty" doc:"the messages so far, newest first; omitted for past outages"`
 	Merged  []site.Ref     `json:"merged,omitempty" doc:"further outage records that this entry covers"`
 }
@@ -58,7 +59,8 @@ const extentOperational = "works"
 
 type StatusInput struct {
 	site.LocaleParams
-	Days int `query:"days" default:"30" minimum:"1" maximum:"366"`
+	Days int    `query:"days" default:"30" minimum:"1" maximum:"366"`
+	Site string `query:"site" doc:"a site's code: only what affects that site"`
 }
 
 // GetServiceStatus returns the status board for the requested number of days, with a localised plain-text summary.
@@ -67,7 +69,7 @@ func GetServiceStatus(_ context.Context, r *site.ReadContext, in *StatusInput) (
 	if err != nil {
 		return StatusBoard{}, err
 	}
-	board := BuildStatusBoard(r, in.Days)
+	board := BuildStatusBoard(r.At(in.Site), in.Days)
 	board.Text, board.Zone = board.plainText(localizer), localizer.Location.String()
 	return *board, nil
 }
@@ -76,9 +78,16 @@ func GetServiceStatus(_ context.Context, r *site.ReadContext, in *StatusInput) (
 func BuildStatusBoard(r *site.ReadContext, days int) *StatusBoard {
 	board := &StatusBoard{At: r.AsOf, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
 	from := r.AsOf.AddDate(0, 0, -days)
-	board.fill(r, consolidated(r, knownOutages(r, from)))
+	board.fill(r, consolidatedBySites(r, knownOutages(r, from)))
 	board.Services = serviceStatuses(r, from)
 	return board
+}
+
+// CurrentOutages returns the ongoing and the planned outages, without the figures of BuildStatusBoard.
+func CurrentOutages(r *site.ReadContext) (current, coming []OutageView) {
+	board := &StatusBoard{At: r.AsOf}
+	board.fill(r, consolidatedBySites(r, knownOutages(r, r.AsOf)))
+	return board.Current, board.Coming
 }
 
 // FillOutages adds to board the outages that had not ended by from, without merging them.
@@ -92,7 +101,7 @@ func (b *StatusBoard) fill(r *site.ReadContext, all []knownOutage) {
 	for _, known := range all {
 		view := known.view
 		view.Extent, view.Services, view.Start, view.End = known.Extent, r.Refs(known.Services), known.From, known.To
-		view.Expected = known.Expected
+		view.Expected, view.Sites = known.Expected, siteRefs(r, known.sites)
 		if view.Message != "" {
 			view.HTML = r.Markdown.HTML(view.Message)
 		}

@@ -35,7 +35,7 @@ func StatusFeed(r *site.ReadContext, localizer site.Localizer, subscriber *recor
 		outages = append(outages, known.records...)
 	}
 	for _, state := range outages {
-		if subscriber != nil && !Follows(subscriber, AffectedServices(r, state)) {
+		if subscriber != nil && !Follows(r.Cache, subscriber, state, AffectedServices(r, state)) {
 			continue
 		}
 		for _, update := range slices.Backward(OutageUpdates(r.Cache, state)) {

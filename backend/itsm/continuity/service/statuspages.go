@@ -16,9 +16,9 @@ import (
 // statusDays is how many days the portal's status page looks back.
 const statusDays = 30
 
-// StatusHTML returns the status page as an HTML fragment, and the titles of the ongoing outages.
-func StatusHTML(v *site.Services, locale i18n.Locale, zone *time.Location) (html string, current []string, err error) {
-	r, page := v.NewReadContext(), htmldoc.New(pdf.Options{Locale: locale})
+// StatusHTML returns the status page of a site, or of all for "", as an HTML fragment, and the titles of the ongoing outages.
+func StatusHTML(v *site.Services, code string, locale i18n.Locale, zone *time.Location) (html string, current []string, err error) {
+	r, page := v.NewReadContext().At(code), htmldoc.New(pdf.Options{Locale: locale})
 	board := BuildStatusBoard(r, statusDays)
 	board.Render(page, site.Localizer{Locale: locale, Location: zone})
 	for _, view := range board.Current {
@@ -77,8 +77,12 @@ func (o *OutageView) facts(now time.Time, unknownEnd string, localizer site.Loca
 	if services == o.Outage.Title {
 		services = ""
 	}
+	what := site.JoinNonEmpty(": ", localizer.Text(extentLabels[o.Extent].word), services) + "."
+	if len(o.Sites) > 0 {
+		what += " " + localizer.Text(i18n.T("continuity.outageSites", "Only at: {{.sites}}.", "sites", site.JoinTitles(o.Sites)))
+	}
 	return []string{
-		site.JoinNonEmpty(": ", localizer.Text(extentLabels[o.Extent].word), services) + ".", since, until,
+		what, since, until,
 		timed(o.NextUpdate, func(at string) i18n.Text {
 			return i18n.T("continuity.nextUpdate", "Next update: {{.time}}.", "time", at)
 		}),

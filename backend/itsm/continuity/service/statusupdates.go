@@ -54,7 +54,7 @@ func DescribeUpdate(r *site.ReadContext, state *record.State, update outage.Upda
 	}
 	view := OutageView{
 		Extent: update.Extent, Services: r.Refs(AffectedServices(r, state)), Start: update.From,
-		Expected: cmp.Or(update.To, update.Expected),
+		Expected: cmp.Or(update.To, update.Expected), Sites: siteRefs(r, AffectedSites(r.Cache, state)),
 	}
 	if update.Next.After(update.At) {
 		view.NextUpdate = update.Next

@@ -12,11 +12,11 @@ import (
 	"holdfast/backend/itsm/people/notification"
 )
 
-// Subscribers returns the people who receive status updates about any of the services by mail, oldest record first. The services should
-// include their dependants. People who are inactive or have no working address are left out.
-func Subscribers(r *desk.RecordCache, services []record.ID) (people []record.ID) {
+// Subscribers returns the people who receive status updates about an outage by mail, oldest record first. services are those that it
+// affects, with their dependants. People who are inactive or have no working address are left out.
+func Subscribers(r *desk.RecordCache, state *record.State, services []record.ID) (people []record.ID) {
 	for _, person := range r.Find(identity.Person, map[string][]string{identity.FieldStatusMail: {query.Yes}}) {
-		if IsSubscriber(person, services) {
+		if IsSubscriber(r, person, state, services) {
 			people = append(people, person.ID)
 		}
 	}
@@ -24,13 +24,16 @@ func Subscribers(r *desk.RecordCache, services []record.ID) (people []record.ID)
 }
 
 // IsSubscriber reports whether a person wants mail about an outage of the services, is active and has a working address.
-func IsSubscriber(person *record.State, services []record.ID) bool {
-	return person.Shown(identity.FieldStatusMail).AsFlag() && identity.Address(person) != "" && Follows(person, services)
+func IsSubscriber(r *desk.RecordCache, person, state *record.State, services []record.ID) bool {
+	return person.Shown(identity.FieldStatusMail).AsFlag() && identity.Address(person) != "" && Follows(r, person, state, services)
 }
 
 // Follows reports whether a person's status page subscription covers an outage of the services. A person who has chosen no service follows
-// all, and an outage that names no service concerns everybody.
-func Follows(person *record.State, services []record.ID) bool {
+// all, and an outage that names no service concerns everybody at its sites.
+func Follows(r *desk.RecordCache, person, state *record.State, services []record.ID) bool {
+	if home := r.HomeSite(person); home != "" && !reachesAny(AffectedSites(r, state), []string{home}) {
+		return false
+	}
 	chosen := person.Refs(identity.FieldStatusServices)
 	return len(chosen) == 0 || len(services) == 0 ||
 		slices.ContainsFunc(services, func(service record.ID) bool { return slices.Contains(chosen, service) })

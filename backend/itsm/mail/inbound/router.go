@@ -302,6 +302,9 @@ func (r *mailRouter) newTicketDrafts(t thread) []record.Draft {
 		trait.FieldCaller: record.Ref(r.personID(requester)), ticket.FieldChannel: record.Text("email"),
 		trait.FieldTeam: r.Mailbox.Shown(trait.FieldTeam), record.FieldRestrictedTo: record.Ref(r.restrictionFor(related)),
 	}}
+	if home := r.records.HomeSite(r.records.Get(c.Fields[trait.FieldCaller].AsRef())); home != "" && r.desk.SyncsSite(home) {
+		c.Site = home
+	}
 	linked := map[record.ID]bool{}
 	if t.about != nil {
 		ticketservice.AsFollowUp(r.records, &c, t.about)

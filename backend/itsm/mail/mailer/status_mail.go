@@ -65,7 +65,7 @@ func (b deliveryBatch) addStatusDeliveries(state *record.State, edit record.Edit
 		return
 	}
 	mailbox := b.mailboxFor(state, mailboxes)
-	for _, person := range continuityservice.Subscribers(b.Records, published.services) {
+	for _, person := range continuityservice.Subscribers(b.Records, state, published.services) {
 		// Within one millisecond, the counters of an edit's stamp and of a commit's say nothing about their order.
 		if !b.Records.Get(person).Origin(identity.FieldStatusMail).At.Time().After(committed.Time()) {
 			notice := continuityservice.StatusNotice(state.ID, update, person)
@@ -77,7 +77,7 @@ func (b deliveryBatch) addStatusDeliveries(state *record.State, edit record.Edit
 // statusNotices returns a person's notice for each update of an outage record, or none if they no longer subscribe to its services.
 func (s *mailSender) statusNotices(records *desk.RecordCache, state, person *record.State) (notices []notification.Notice) {
 	published := s.publishedOutage(records, state)
-	if !continuityservice.IsSubscriber(person, published.services) {
+	if !continuityservice.IsSubscriber(records, person, state, published.services) {
 		return nil
 	}
 	for _, update := range published.updates {

@@ -29,14 +29,14 @@ func (s *mailSender) templates() notification.Templates {
 	return peopleconfig.Wording(s.Config.Published().Configuration())
 }
 
-// language returns the recipient's language, or else the mailbox's, or else the organisation's. An organisation that has custom texts only
-// in English keeps English as its default, so that those texts are used. A report's own language comes first, so that the mail
+// language returns the language of the recipient, or else of their site, the mailbox or the organisation. An organisation that has custom
+// texts only in English keeps English as its default, so that those texts are used. A report's own language comes first, so that the mail
 // matches its file.
 func (s *mailSender) language(notice *pendingNotice) string {
 	if about := notice.about; about != nil && about.Kind == reporting.KindReport && about.Text(identity.FieldLanguage) != "" {
 		return about.Text(identity.FieldLanguage)
 	}
-	if chosen := cmp.Or(notice.to.Text(identity.FieldLanguage), s.Connection.Text(identity.FieldLanguage)); chosen != "" {
+	if chosen := cmp.Or(s.Desk.Records().LanguageOf(notice.to), s.Connection.Text(identity.FieldLanguage)); chosen != "" {
 		return chosen
 	}
 	own, custom := s.Desk.Locale().Tag(), s.templates()

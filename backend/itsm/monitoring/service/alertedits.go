@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/monitoring/alert"
+	"holdfast/backend/itsm/monitoring/check"
 )
 
 // actionAlert is the action of the system edits that record what monitoring tools report.
@@ -130,13 +131,10 @@ func clearMutation(state *record.State, at time.Time) record.Mutation {
 	return m
 }
 
-// createAlert collects the edit that creates an alert from a signal, at the site that its "site" label names or else at the recorder's.
-// A clearing signal creates the alert already cleared.
+// createAlert collects the edit that creates an alert from a signal, at the site that siteOf chooses. A clearing signal creates the alert
+// already cleared.
 func (r *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
-	site := strings.ToUpper(s.Labels["site"])
-	if !slices.Contains(r.sites, site) {
-		site = r.site
-	}
+	site := r.siteOf(s)
 	start, end := s.Times(r.now)
 	draft, _, err := r.desk.CreationDraft(desk.Actor{Site: site}, desk.Creation{
 		ID: id, Kind: alert.Kind, Action: actionAlert,
@@ -164,4 +162,17 @@ func (r *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 func isAlertEditObsolete(state *record.State, e *record.Edit) bool {
 	op := e.Mutations[0].Op
 	return state != nil && (op == record.OpCreate || state.Space != e.Space || op == record.OpTransition && !alert.IsFiring(state))
+}
+
+// siteOf returns the site that a signal's "site" label names, or else that of its asset, or else the recorder's. A check reports what one
+// site sees, wherever its asset is.
+func (r *signalRecorder) siteOf(s *alert.Signal) string {
+	if labelled := strings.ToUpper(s.Labels["site"]); slices.Contains(r.sites, labelled) {
+		return labelled
+	}
+	about, origin := r.records.Get(s.Asset), r.records.Get(r.origin)
+	if about != nil && slices.Contains(r.sites, about.Space.Site()) && (origin == nil || origin.Kind != check.Kind) {
+		return about.Space.Site()
+	}
+	return r.site
 }

@@ -41,7 +41,7 @@ func (p *Pager) fallbackMails(r *round) []outbound.Candidate {
 // subscriberMails returns the unsent emails to status page subscribers for an outage record's updates of the last outbound.AgeMax, oldest
 // first. People who subscribed after an update was written are left to the leader.
 func subscriberMails(r *site.ReadContext, fallback pagingservice.Fallback, state *record.State) (all []outbound.Candidate) {
-	subscribers := continuityservice.Subscribers(r.Cache, continuityservice.AffectedServices(r, state))
+	subscribers := continuityservice.Subscribers(r.Cache, state, continuityservice.AffectedServices(r, state))
 	for _, update := range continuityservice.UpdatesToSend(r.Cache, state, false) {
 		if fallback.Now.Sub(update.At) > outbound.AgeMax {
 			continue

@@ -15,6 +15,7 @@ var routeClasses = web.RouteClasses{
 		"answer-parts", "answer-survey", "config-effects", "list-attention", "list-clock-notices", "list-handovers", "list-jobs",
 		"list-parts", "list-places", "list-visits", "move-ticket", "note-ticket", "reply-ticket", "start-ticket", "survey",
 		"take-ticket", "visit-report", "dispatch-board", "send-ticket-email", "list-supplier-contacts", "undo-ticket-message",
+		"visit-calendar",
 	},
 	web.ForToken: {"get-ticket", "list-tickets", "ticket-form"},
 }

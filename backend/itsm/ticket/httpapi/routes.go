@@ -26,8 +26,12 @@ func register(router *web.Router, s *web.Server) {
 
 	web.Handle(
 		router, http.MethodGet, "/dispatch", "dispatch-board",
-		"List a day's planned visits by technician, and the unplanned jobs. To plan one, set its assignee, start and end",
+		"List the planned visits of a day or a week by technician, and the unplanned jobs. To plan one, set its assignee, start and end",
 		web.WithReadContext(s, ticketservice.BuildDispatchBoard),
+	)
+	web.HandleDownload(
+		router, ticketservice.VisitCalendarPath, "visit-calendar", "Download a technician's planned visits", "text/calendar",
+		web.WithDocument(s, visitCalendar),
 	)
 
 	web.Handle(
@@ -63,6 +67,7 @@ func register(router *web.Router, s *web.Server) {
 		func(_ context.Context, v *site.Services) (ticketservice.PhoneJobs, error) {
 			return ticketservice.BuildPhoneJobs(v, mailservice.PhoneReplyRecipients)
 		})
+	web.HandlePhoneAction(router, "take", "Assign a ticket to the person", ticketservice.TakeFromPhone)
 	web.HandlePhoneAction(router, "note", "Add an internal note to a job", ticketservice.NoteFromPhone)
 	web.HandlePhoneAction(router, "reply", "Reply to a ticket's requester and the other participants", mailservice.ReplyFromPhone)
 	web.HandlePhoneAction(router, "photo", "Attach a photo to a job", ticketservice.PhotoFromPhone)

@@ -24,11 +24,12 @@ import (
 	"holdfast/backend/site"
 )
 
-// DispatchBoard is one day's visits by technician, and the work that still needs a visit.
+// DispatchBoard is the visits of a day or a week by technician, and the work that still needs a visit.
 type DispatchBoard struct {
-	Rows           []DispatchRow `json:"rows" doc:"sorted by name"`
-	Unplanned      []DispatchJob `json:"unplanned" doc:"the first of the jobs that need a visit, earliest due time first"`
-	UnplannedTotal int           `json:"unplannedTotal"`
+	Rows           []DispatchRow  `json:"rows" doc:"sorted by name"`
+	Unplanned      []DispatchJob  `json:"unplanned" doc:"the first of the jobs that need a visit, earliest due time first"`
+	UnplannedTotal int            `json:"unplannedTotal"`
+	Sites          []DispatchSite `json:"sites,omitempty" doc:"for several days: the unplanned work by site, the most urgent first"`
 }
 
 // DispatchRow is a technician's day.
@@ -36,6 +37,7 @@ type DispatchRow struct {
 	Technician  site.Ref      `json:"technician"`
 	Jobs        []DispatchJob `json:"jobs" doc:"sorted by start"`
 	AbsentUntil string        `json:"absentUntil,omitempty" doc:"if they are absent on the day: the last day of that absence"`
+	AbsentDays  []string      `json:"absentDays,omitempty" doc:"for several days: those on which they are absent"`
 }
 
 // DispatchJob is a ticket or task on the dispatch board.
@@ -44,6 +46,7 @@ type DispatchJob struct {
 	Start         *time.Time `json:"start" doc:"a ticket's visit_start, or a task's start"`
 	End           *time.Time `json:"end" doc:"a ticket's visit_end, or a task's end; an hour after the start if that is missing"`
 	Due           *time.Time `json:"due"`
+	Site          string     `json:"site" doc:"its code"`
 	Place         string     `json:"place"`
 	Assignee      *site.Ref  `json:"assignee"`
 	Priority      string     `json:"priority"`
@@ -55,6 +58,8 @@ type DispatchJob struct {
 
 type dispatchInput struct {
 	Day  string `query:"day" doc:"such as 2026-12-01, in the site's time zone; defaults to today"`
+	Days int    `query:"days" default:"1" minimum:"1" maximum:"7" doc:"how many days the board covers"`
+	Site string `query:"site" doc:"a site's code: only its unplanned jobs"`
 	Team string `query:"team" doc:"the id of a team: only its members, and its unplanned jobs"`
 	Q    string `query:"q" doc:"only unplanned jobs whose number or title has these words; it also finds jobs that are on hold"`
 }
@@ -73,7 +78,7 @@ type listedJob struct {
 	phase          workflow.Phase
 }
 
-// BuildDispatchBoard responds with the board of a day.
+// BuildDispatchBoard responds with the board of one or several days.
 func BuildDispatchBoard(ctx context.Context, r *site.ReadContext, in *dispatchInput) (board DispatchBoard, err error) {
 	zone := r.Zone()
 	today := sla.DateOf(r.AsOf.In(zone))
@@ -92,7 +97,7 @@ func BuildDispatchBoard(ctx context.Context, r *site.ReadContext, in *dispatchIn
 		}
 		team = state.ID
 	}
-	from, to := day.Midnight(zone), day.Add(1).Midnight(zone)
+	from, to := day.Midnight(zone), day.Add(in.Days).Midnight(zone)
 	jobs, err := listedJobs(r.Services, from, to)
 	if err != nil {
 		return board, err
@@ -100,7 +105,12 @@ func BuildDispatchBoard(ctx context.Context, r *site.ReadContext, in *dispatchIn
 	board = DispatchBoard{Rows: dispatchRows(r, jobs, team, from, to), Unplanned: []DispatchJob{}}
 	// On the board of a past day, a visit that is shown in a row is not listed as unplanned too.
 	jobs = slices.DeleteFunc(jobs, func(job *listedJob) bool { return job.assignee != record.ID{} && job.slot.Overlaps(from, to) })
+	jobs = slices.DeleteFunc(jobs, func(job *listedJob) bool { return in.Site != "" && job.Space.Site() != in.Site })
 	unplanned := unplannedJobs(jobs, team, in.Q, today.Midnight(zone))
+	if in.Days > 1 {
+		board.Sites = unplannedBySite(r, unplanned, unplannedInspections(r, in, team))
+		addAbsentDays(r, board.Rows, day, in.Days)
+	}
 	board.UnplannedTotal = len(unplanned)
 	for _, job := range unplanned[:min(len(unplanned), maxUnplannedJobs)] {
 		board.Unplanned = append(board.Unplanned, dispatchJob(r, job))
@@ -211,11 +221,14 @@ func unplannedJobs(jobs []*listedJob, team record.ID, search string, today time.
 			unplanned = append(unplanned, job)
 		}
 	}
-	zeroLast := func(due clock.Stamp) uint64 { return uint64(due) - 1 }
-	slices.SortFunc(unplanned, func(a, b *listedJob) int {
-		return cmp.Or(cmp.Compare(zeroLast(a.Due), zeroLast(b.Due)), cmp.Compare(a.Created, b.Created), slices.Compare(a.ID[:], b.ID[:]))
-	})
+	slices.SortFunc(unplanned, compareUrgency)
 	return unplanned
+}
+
+// compareUrgency orders jobs by their due time, with those that have none last.
+func compareUrgency(a, b *listedJob) int {
+	zeroLast := func(due clock.Stamp) uint64 { return uint64(due) - 1 }
+	return cmp.Or(cmp.Compare(zeroLast(a.Due), zeroLast(b.Due)), cmp.Compare(a.Created, b.Created), slices.Compare(a.ID[:], b.ID[:]))
 }
 
 // hasWords reports whether the job's number and title contain all the words, which are in lower case.
@@ -228,7 +241,7 @@ func (j *listedJob) hasWords(words []string) bool {
 func dispatchJob(r *site.ReadContext, job *listedJob) DispatchJob {
 	view := DispatchJob{
 		RecordSummary: r.RecordSummary(job.ID), Due: site.TimeOrNil(job.Due), Assignee: r.Ref(job.assignee), Pending: job.Pending,
-		Conflicts: job.Conflicts,
+		Conflicts: job.Conflicts, Site: job.Space.Site(),
 	}
 	if !job.slot.Start.IsZero() {
 		view.Start, view.End = &job.slot.Start, &job.slot.End

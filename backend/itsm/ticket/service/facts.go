@@ -19,9 +19,8 @@ import (
 
 // addPolicyAndRating adds the name of a ticket's SLA policy and its satisfaction rating to its fact.
 func addPolicyAndRating(d *desk.Desk, r record.Reader, state *record.State, f *metrics.Fact) {
-	if targetsOf := d.Rulebook().SLATargets; targetsOf != nil {
-		c := slaChoiceOf(r, state.Shown)
-		_, versioned, _ := targetsOf(state.Kind, c.level, c.priority)
+	if d.Rulebook().SLATargets != nil {
+		_, versioned, _ := targetsAtSite(d, d.Rulebook(), state, state.Kind, slaChoiceOf(r, state.Shown))
 		f.Keys[metrics.Policy] = versioned[:max(strings.LastIndex(versioned, " ("), 0)]
 	}
 	if rating, origin := ticket.LatestRating(state); rating != nil {

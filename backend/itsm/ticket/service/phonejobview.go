@@ -26,6 +26,8 @@ type PhoneJob struct {
 	JobView
 	End              *time.Time       `json:"end" doc:"the planned end of the visit"`
 	Assigned         bool             `json:"assigned" doc:"the user is its assignee"`
+	Assignee         *site.Ref        `json:"assignee,omitempty"`
+	Site             string           `json:"site,omitempty" doc:"its code"`
 	RestrictedTo     *site.Ref        `json:"restrictedTo,omitempty"`
 	Priority         *site.Choice     `json:"priority,omitempty"`
 	HoldReason       string           `json:"holdReason,omitempty"`
@@ -166,6 +168,7 @@ func buildPhoneJob(
 	job := PhoneJob{
 		JobView: visits.Job, Assigned: state.Ref(trait.FieldAssignee) == v.Actor.Person, RestrictedTo: v.Ref(state.RestrictedTo()),
 		Description: v.RenderMarkdown(state.Text(trait.FieldDescription)), Devices: []PhoneJobAsset{},
+		Assignee: v.Ref(state.Ref(trait.FieldAssignee)), Site: state.Space.Site(),
 		HoldReason: state.Text(trait.FieldHoldReason), OpenQuestions: v.Desk.OpenQuestions(state),
 		Entries: slices.DeleteFunc(visits.Entries, func(entry TimeEntry) bool { return !entry.Mine }),
 	}

@@ -9,6 +9,7 @@ import (
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/itsm/branch"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/service/sla"
 )
@@ -70,7 +71,7 @@ func targetsFor(d *desk.Desk, state *record.State, kind string, c slaChoice, at 
 	if !at.IsZero() {
 		rules = rules.At(at)
 	}
-	targets, policy, onChange := rules.SLATargets(kind, c.level, c.priority)
+	targets, policy, onChange := targetsAtSite(d, rules, state, kind, c)
 	if targets == nil || !targets.IsForNewTickets || d.Rulebook().Published == nil {
 		return targets, policy, onChange
 	}
@@ -78,9 +79,30 @@ func targetsFor(d *desk.Desk, state *record.State, kind string, c slaChoice, at 
 		if !at.IsZero() && published.Time().After(at) || load() == nil {
 			continue
 		}
-		targets, policy, onChange = load().SLATargets(kind, c.level, c.priority)
+		targets, policy, onChange = targetsAtSite(d, load(), state, kind, c)
 		if targets == nil || !targets.IsForNewTickets || published <= state.Created.At {
 			break
+		}
+	}
+	return targets, policy, onChange
+}
+
+// targetsAtSite returns a ticket's targets under one rulebook, by its site's policy and in the business hours that the site had when it
+// got the ticket.
+func targetsAtSite(
+	d *desk.Desk, rules *desk.Rulebook, state *record.State, kind string, c slaChoice,
+) (*sla.TargetSet, string, sla.ChangeRule) {
+	code := state.Space.Site()
+	if rules.Configuration == nil {
+		return rules.SLATargets(kind, c.level, c.priority)
+	}
+	named := rules.Configuration.SLA.AtSite(kind, c.level, func(p *sla.Policy) bool { return d.IsAmongSites(code, p.File, p.Sites) })
+	targets, policy, onChange := rules.SLATargets(kind, named, c.priority)
+	if targets != nil && targets.HasStandardHours {
+		own := branch.CalendarAt(d.Records().Site(code), state.Created.At, targets.Calendar, rules.Configuration.Calendars)
+		if own != targets.Calendar {
+			targets = new(*targets)
+			targets.Calendar = own
 		}
 	}
 	return targets, policy, onChange

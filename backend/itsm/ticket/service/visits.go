@@ -229,12 +229,16 @@ func jobContact(v *site.Services, about *record.State, site string) (*Contact, s
 		}
 		return nil, site, nil
 	}
-	contact := &Contact{
-		Person: who.String(), Name: person.Shown(identity.FieldTitle).AsText(), Phone: identity.WorkPhone(person),
-		Email: person.Shown(identity.FieldEmail).AsText(),
-	}
 	named := person.Text(identity.FieldSite) // a directory may give the name instead of the code
-	return contact, cmp.Or(v.Desk.Records().SiteNamed(named), named, site), nil
+	return new(ContactOf(person)), cmp.Or(v.Desk.Records().SiteNamed(named), named, site), nil
+}
+
+// ContactOf returns how a person is reached.
+func ContactOf(person *record.State) Contact {
+	return Contact{
+		Person: person.ID.String(), Name: person.Text(identity.FieldTitle), Phone: identity.WorkPhone(person),
+		Email: person.Text(identity.FieldEmail),
+	}
 }
 
 // siteAddress returns the address of the site with a code, or "" if there is no such site.

@@ -39,6 +39,7 @@ const properties = [
   'business_value',
   'service_risk',
   'effort_hours',
+  'for_sites',
 ];
 
 /** Loads a catalogue service and shows its page. */

@@ -7,6 +7,7 @@ import { fieldLabel, labelFromKey } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { MultiSelect, Select } from '@/ui/inputs/Select';
+import { useMeta } from '@/state/metadata';
 import {
   type UpdateValue,
   getMapping,
@@ -141,7 +142,7 @@ interface RuleSectionProps {
 
 /** Edits a rule's `if` or `unless` section: the values that each chosen field is tested for. */
 function Conditions({
-  detail,
+  detail: kind,
   title,
   hint,
   name,
@@ -149,6 +150,17 @@ function Conditions({
   change,
 }: RuleSectionProps & { title: string; hint: string; name: 'if' | 'unless' }) {
   const t = useText();
+  const sites = useMeta()?.sites ?? [];
+  const site: (typeof kind.fields)[number] = {
+    readOnly: false,
+    required: false,
+    name: 'site',
+    label: 'Site',
+    type: 'choice',
+    rule: 'register',
+    choices: sites.map(({ code, name: label }) => ({ key: code, label })),
+  };
+  const detail = { ...kind, fields: sites.length > 1 ? [site, ...kind.fields] : kind.fields };
   const conditions = getMapping(value, name);
   // Fields that were added but have no value yet. They prevent saving, because the rule would apply without their condition.
   const [pendingFields, setPendingFields] = useState<string[]>([]);

@@ -11,7 +11,7 @@ const majors: KindConfig = {
   tracksTime: true,
   columns: ['number', 'title', 'status', 'major_lead'],
   formFields: ['title', 'of_incident'],
-  alwaysShownFields: ['update_minutes'],
+  alwaysShownFields: ['for_sites', 'update_minutes'],
   listHeader: ContinuityNav,
   topSections: [CommandPanel],
 };

@@ -46,6 +46,7 @@ import { SegmentedControl } from '@/ui/SegmentedControl';
 import { RequesterField } from '@/entities/ticket/RequesterField';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
 import { Select } from '@/ui/inputs/Select';
+import { useDefaultSite } from '@/state/siteFocus';
 import classes from './newticket.module.css';
 import { ServiceForms } from './ServiceForms';
 import { SimilarRecords } from './SimilarRecords';
@@ -154,6 +155,7 @@ function StashedDraftLink({ kind, onResume }: { kind: TicketKind; onResume: (key
  * uploads the files, then opens the ticket or starts another.
  */
 function TicketForm({ kind, onKind, title, service = '', requester = '', fields, templates, remount }: FormProps) {
+  const defaultSite = useDefaultSite();
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
@@ -270,6 +272,7 @@ function TicketForm({ kind, onKind, title, service = '', requester = '', fields,
         Object.entries({ ...values, description }).filter(([, value]) => !isMissing(value)),
       );
       const record = await api.create(kind, {
+        ...defaultSite,
         id,
         action: 'create',
         fields: { ...filledValues, title: text('title').trim() },

@@ -23,6 +23,7 @@ import { savePdf } from '@/records/pdf/savePdf';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Loaded } from '@/ui/states';
 import { SegmentedControl } from '@/ui/SegmentedControl';
+import { useSiteFocus } from '@/state/siteFocus';
 import { ExtentBadge } from './ExtentBadge';
 import { entryKey } from './entryKey';
 import { Availability, PastOutages } from './History';
@@ -39,7 +40,11 @@ export function StatusScreen() {
   const messages = t.serviceStatus;
   const language = useLanguage();
   const [days, setDays] = useState('30');
-  const query = useQuery({ ...continuityQueries.status(language, Number(days)), placeholderData: keepPreviousData });
+  const site = useSiteFocus();
+  const query = useQuery({
+    ...continuityQueries.status(language, Number(days), site),
+    placeholderData: keepPreviousData,
+  });
   const canReport = mayCreate(useKind('outage'));
   const actions = (
     <>
@@ -139,6 +144,9 @@ function OutageItem({ view, ongoing, mayEnd }: { view: OutageView; ongoing: bool
           <RecordLink record={view.outage} />
         </Group>
         {services !== view.outage.title && <span className="muted">{services}</span>}
+        {view.sites !== undefined && (
+          <b>{t.sites.onlyAt({ sites: view.sites.map(({ title }) => title).join(', ') })}</b>
+        )}
         <OutageMessages view={view} />
         {view.merged !== undefined && (
           <Group gap="xs">

@@ -9,9 +9,9 @@ const timeFields = ['start', 'expected_back', 'next_update', 'end'];
 
 const outages: KindConfig = {
   ...standardKind('outage', IconHeartRateMonitor, '/continuity/status'),
-  formFields: ['title', 'services', 'extent', 'public_message', ...timeFields],
+  formFields: ['title', 'services', 'for_sites', 'extent', 'public_message', ...timeFields],
   initial: { extent: 'down' },
-  alwaysShownFields: timeFields,
+  alwaysShownFields: ['for_sites', ...timeFields],
 };
 
 export const outage: Feature = {

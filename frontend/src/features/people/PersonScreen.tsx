@@ -28,7 +28,7 @@ import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
 import { PersonAccess } from './PersonAccess';
 import { RelatedTickets } from './RelatedTickets';
-import { SiteClosing } from './SiteClosing';
+import { SitePage } from './SitePage';
 import { TeamAvailability } from './TeamAvailability';
 
 const fieldsShownElsewhere = [
@@ -36,7 +36,6 @@ const fieldsShownElsewhere = [
   'description',
   'roles',
   'absences',
-  'successor_site',
   'number',
   'source',
   'notice_wishes',
@@ -51,14 +50,17 @@ const systemFields = ['email_bounced', 'former_emails', 'directory_id', 'sign_in
 /** Loads a person, team or site and shows its page. */
 export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
   const query = useQuery(queries.basicRecord(id));
-  return <LoadedRecord query={query}>{(record) => <PersonPage key={id} kind={kind} record={record} />}</LoadedRecord>;
+  return (
+    <LoadedRecord query={query}>
+      {(record) =>
+        kind === 'site' ? <SitePage key={id} record={record} /> : <PersonPage key={id} kind={kind} record={record} />
+      }
+    </LoadedRecord>
+  );
 }
 
-/**
- * Lays out a person, team or site with its possible duplicates. People and teams list their tickets, and people also their assets,
- * roles and effective access.
- */
-function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) {
+/** Lays out a person or team with its possible duplicates and its tickets. A person also has assets, roles and effective access. */
+function PersonPage({ kind, record }: { kind: 'person' | 'team'; record: RecordView }) {
   const t = useText();
   const properties = record.fields
     .filter(({ name, value }) => !systemFields.includes(name) || (value ?? '') !== '')
@@ -89,8 +91,7 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
           {absences !== undefined && <Absences person={record.id} field={absences} edits={edits} />}
           {kind === 'person' && <AssignedAssets person={record} />}
           {kind === 'team' && <TeamAvailability team={record} />}
-          {kind === 'site' && <SiteClosing site={record} />}
-          {kind !== 'site' && <RelatedTickets kind={kind} id={record.id} />}
+          <RelatedTickets kind={kind} id={record.id} />
           {roles !== undefined && <Roles field={roles} edits={edits} />}
           {kind === 'person' && <SignInMethods person={record.id} />}
           {kind === 'person' && <Phones person={record.id} />}
@@ -143,7 +144,7 @@ export function Roles({ field, edits }: { field: FieldView; edits: Pick<RecordEd
 const createFields: Record<PeopleKind, readonly string[]> = {
   person: ['title', 'login', 'email', 'phone', 'mobile_phone', 'team', 'site', 'roles', 'active'],
   team: ['title', 'members', 'site', 'description'],
-  site: ['title', 'code', 'zone', 'address'],
+  site: ['title', 'code', 'zone', 'default_team', 'language', 'address'],
 };
 
 const proposeSiteCode = ({ title }: Values): Values => ({

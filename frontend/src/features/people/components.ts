@@ -1,2 +1,3 @@
 export { PeopleTabs } from './PeopleTabs';
 export { NewPersonScreen, PersonScreen } from './PersonScreen';
+export { SitesScreen } from './SitesScreen';

@@ -7,7 +7,7 @@ import { Initials } from '@/ui/badges';
 import { KindList } from '@/records/page/screens';
 import { parsePeopleKind, type PeopleKind } from './peopleKinds';
 
-const { NewPersonScreen, PeopleTabs, PersonScreen } = lazyComponents(() => import('./components'));
+const { NewPersonScreen, PeopleTabs, PersonScreen, SitesScreen } = lazyComponents(() => import('./components'));
 
 const peopleLabel = (t: Catalogue) => t.navigation.people;
 
@@ -52,9 +52,19 @@ export const people: Feature = {
       group: 'organisation',
       key: 'p',
     },
+    {
+      to: '/sites',
+      label: (t) => t.kinds.site.plural,
+      synonyms: (t) => t.sites.synonyms,
+      icon: IconBuilding,
+      group: 'serviceDesk',
+      usedWith: ['ticket.edit'],
+      needsSeveralSites: true,
+    },
   ],
   screens: [
     { path: '/people', show: PeopleList },
+    { path: '/sites', show: SitesScreen },
     { path: '/people/$kind/new', show: ({ params }) => <NewPersonScreen kind={parsePeopleKind(params['kind'])} /> },
     {
       path: '/people/$kind/$id',

@@ -9,6 +9,7 @@ import { AreaPage } from '@/ui/area';
 import type { ScreenProps } from '@/records/feature';
 import { Empty, Loaded } from '@/ui/states';
 import { Select } from '@/ui/inputs/Select';
+import { useSiteFocus } from '@/state/siteFocus';
 import { DashboardEditor } from './DashboardEditor';
 import { scopes } from './scopes';
 import { PeriodSelector, ScopeSelector, TableSwitch } from './Selectors';
@@ -35,13 +36,16 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
     to: firstParam(search['to']),
   };
   const where = allParams(search['where']);
+  const focus = useSiteFocus();
+  const narrowed =
+    focus === '' || where.some((filter) => /^site[=:]/.test(filter)) ? where : [...where, `site=${focus}`];
   const set = (change: object) => {
     setSearch({ ...search, ...change });
   };
   const actions = !editing && (
     <>
       <TableSwitch value={table} onChange={setTable} />
-      <ServiceReportButton {...time} period={firstParam(search['period']) || 'last_month'} where={where} />
+      <ServiceReportButton {...time} period={firstParam(search['period']) || 'last_month'} where={narrowed} />
       <Button
         variant="default"
         onClick={() => {
@@ -75,7 +79,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
                 time.from + time.to === '' ? { ...dashboard, period: time.period } : dashboard,
                 ...all.filter((other) => other !== dashboard && other.key !== 'my-day'),
               ]}
-              where={where}
+              where={narrowed}
               onClose={() => {
                 set({ wall: '' });
               }}
@@ -108,7 +112,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
               <div key={dashboard.key} className={classes.grid}>
                 {dashboard.tiles?.map((tile, i) => (
                   <div key={i} data-width={tile.width ?? 1}>
-                    <DashboardTile tile={tile} time={time} filters={where} table={table} />
+                    <DashboardTile tile={tile} time={time} filters={narrowed} table={table} />
                   </div>
                 ))}
               </div>

@@ -131,6 +131,7 @@ function ModeButton({
 }
 
 interface StartDraft {
+  organisation?: string;
   name: string;
   code: string;
   person: string;
@@ -156,7 +157,7 @@ interface FormProps {
 const sampleTickets = 3000;
 
 /**
- * Creates a new site from its name, code, time zone and first user, with optional starter configuration, sample data and encryption.
+ * Creates an organisation with its first site and user, and optional starter configuration, sample data and encryption.
  * Choosing sample data also starts the tour.
  */
 function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: string }) {
@@ -181,6 +182,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         sample: form.sample,
         ...sampleOptions,
         ...lock.requestFields,
+        ...(form.organisation?.trim() ? { organisation: form.organisation } : {}),
         name: form.name.trim(),
         person: form.person.trim(),
         language,
@@ -198,6 +200,18 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
     <Form form={saving} className={classes.form} noValidate aria-label={t.setup.startTitle}>
       <TextInput
         size="sm"
+        label={t.setup.organisation}
+        description={t.setup.organisationHint}
+        autoComplete="organization"
+        maxLength={200}
+        value={form.organisation ?? ''}
+        onChange={(e) => {
+          setForm({ ...form, organisation: e.currentTarget.value });
+        }}
+        autoFocus
+      />
+      <TextInput
+        size="sm"
         label={t.setup.siteName}
         description={t.setup.siteNameHint}
         placeholder={t.setup.siteNameExample}
@@ -207,7 +221,6 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
           setForm({ ...form, name, code: updateSuggestedCode(form.code, form.name, name) });
         }}
         error={requiredError(form.name)}
-        autoFocus
         required
       />
       <TextInput

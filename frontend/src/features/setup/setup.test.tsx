@@ -19,7 +19,7 @@ describe('the first run', () => {
     const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true, unwritten: true } });
     const ready = vi.fn();
     await renderWithProviders(<FirstRun setup={{ ...setup, zone: 'Europe/Paris' }} onReady={ready} />);
-    expect(screen.getByRole('button', { name: /^Create a site/ })).toHaveFocus();
+    expect(screen.getByRole('button', { name: /^Create an organisation/ })).toHaveFocus();
     await userEvent.keyboard('{Enter}');
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Lyon');
     expect(screen.getByRole('textbox', { name: 'Site code' })).toHaveValue('LYO');
@@ -42,7 +42,7 @@ describe('the first run', () => {
   it('shows the detected time zone and lets the person choose another one', async () => {
     const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true } });
     await renderWithProviders(<FirstRun setup={{ ...setup, zone: 'America/New_York' }} onReady={() => {}} />);
-    await userEvent.click(screen.getByRole('button', { name: /^Create a site/ }));
+    await userEvent.click(screen.getByRole('button', { name: /^Create an organisation/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Auckland');
     const zone = screen.getByRole('combobox', { name: 'Time zone' });
     expect(zone).toHaveValue('America/New York');
@@ -58,7 +58,7 @@ describe('the first run', () => {
   it('starts a site in the interface language', async () => {
     const requests = mockApi({ 'POST /setup/site': { ...setup, ready: true } });
     await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />, { language: 'de' });
-    await userEvent.click(screen.getByRole('button', { name: /^Standort anlegen/ }));
+    await userEvent.click(screen.getByRole('button', { name: /^Organisation anlegen/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Name des Standorts' }), 'Köln');
     const code = screen.getByRole('textbox', { name: 'Standortkürzel' });
     await userEvent.clear(code);
@@ -72,8 +72,8 @@ describe('the first run', () => {
   it('reports missing fields without calling the backend', async () => {
     const requests = mockApi({});
     await renderWithProviders(<FirstRun setup={setup} onReady={() => {}} />);
-    await userEvent.click(screen.getByRole('button', { name: /^Create a site/ }));
-    await userEvent.click(screen.getByRole('button', { name: 'Create site' }));
+    await userEvent.click(screen.getByRole('button', { name: /^Create an organisation/ }));
+    await userEvent.click(screen.getByRole('button', { name: 'Create organisation' }));
     expect(screen.getAllByText('This field is required.')).toHaveLength(2);
     expect(screen.getByText('Use 2 to 6 letters (A–Z, no accents) or digits, beginning with a letter.')).toBeVisible();
     expect(posts(requests)).toEqual([]);

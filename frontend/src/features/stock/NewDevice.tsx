@@ -11,6 +11,7 @@ import { useMeta } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import { resolveFieldSpec } from '@/records/fields/spec';
 import { FormDialog, SubmitButton, useForm } from '@/ui/Form';
+import { useDefaultSite } from '@/state/siteFocus';
 import classes from './stock.module.css';
 
 /**
@@ -18,6 +19,7 @@ import classes from './stock.module.css';
  * location where it was scanned.
  */
 export function NewDevice({ code, location, close }: { code: string; location: string; close: () => void }) {
+  const defaultSite = useDefaultSite();
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
@@ -32,7 +34,7 @@ export function NewDevice({ code, location, close }: { code: string; location: s
   });
   const form = useForm(async () => {
     const fields = { name: name.trim(), class: assetClass, asset_tag: code, location };
-    updateCachedRecord(client, await api.create('asset', { id: idOf(fields), fields }));
+    updateCachedRecord(client, await api.create('asset', { id: idOf(fields), fields, ...defaultSite }));
     close();
   });
   return (

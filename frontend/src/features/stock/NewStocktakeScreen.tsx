@@ -10,6 +10,9 @@ import { useText } from '@/state/language';
 import { Page } from '@/ui/page';
 import { listLocations } from '@/entities/stock/locations';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { useMeta } from '@/state/metadata';
+import { useSiteFocus } from '@/state/siteFocus';
+import { Select } from '@/ui/inputs/Select';
 import classes from './stock.module.css';
 
 /** Asks for a location, suggesting those where assets are recorded, then creates a stock-take for it and opens it. */
@@ -19,10 +22,15 @@ export function NewStocktakeScreen() {
   const navigate = useNavigate();
   const [id] = useState(newId);
   const [place, setPlace] = useState('');
-  const { data } = useQuery(queries.recordPage(['asset'], {}, 0, 1));
+  const meta = useMeta();
+  const sites = (meta?.sites ?? []).filter(({ code }) => !meta?.missingSites?.some((missing) => missing.code === code));
+  const home = useQuery(queries.me()).data?.site ?? '';
+  const [chosen, setChosen] = useState(useSiteFocus());
+  const site = chosen || home;
+  const { data } = useQuery(queries.recordPage(['asset'], sites.length > 1 ? { filter: [`site:${site}`] } : {}, 0, 1));
   const places = listLocations(data?.facets['location'] ?? []);
   const form = useForm(async () => {
-    const stocktake = await api.create('stocktake', { id, fields: { location: place.trim() } });
+    const stocktake = await api.create('stocktake', { id, site, fields: { location: place.trim() } });
     updateCachedRecord(client, stocktake);
     await navigate({ to: `/stocktakes/${stocktake.id}`, replace: true });
   });
@@ -30,6 +38,15 @@ export function NewStocktakeScreen() {
     <Page title={t.stock.startStocktake} narrow>
       <p className="muted">{t.stock.stocktakeHint}</p>
       <Form form={form} className={classes.form} disabled={place.trim() === ''}>
+        {sites.length > 1 && (
+          <Select
+            size="md"
+            label={t.tickets.site}
+            value={site}
+            onChange={setChosen}
+            data={sites.map(({ code, name }) => ({ value: code, label: name }))}
+          />
+        )}
         <Autocomplete
           size="md"
           label={t.stock.where}

@@ -10,6 +10,7 @@ import { RecordLink } from '@/records/links';
 import { ListButton } from '@/records/page/ListButton';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
+import { useSiteFocus, useSiteLabel } from '@/state/siteFocus';
 import classes from './stock.module.css';
 import { Supplies } from './Supplies';
 
@@ -43,7 +44,9 @@ function StocktakeList() {
   const t = useText();
   const query = useQuery(queries.stocktakes());
   const [showAll, setShowAll] = useState(false);
-  const stocktakes = query.data?.stocktakes ?? [];
+  const focus = useSiteFocus();
+  const siteLabel = useSiteLabel();
+  const stocktakes = (query.data?.stocktakes ?? []).filter(({ site }) => focus === '' || site === focus);
   const rows = stocktakes.filter((stocktake, i) => showAll || stocktake.open || i < maxShown);
   return (
     <Section title={t.stock.stocktakes}>
@@ -56,7 +59,8 @@ function StocktakeList() {
               {rows.map((row) => (
                 <li key={row.id}>
                   <span className={classes.what}>
-                    <RecordLink record={{ id: row.id, kind: 'stocktake', title: row.place }} />
+                    <RecordLink record={{ id: row.id, kind: 'stocktake', title: row.place }} />{' '}
+                    <span className="muted">{siteLabel(row.site)}</span>
                   </span>
                   <span>{row.open ? t.stock.inProgress : t.stock.finished}</span>
                   <RelativeTime at={row.begun} className="muted" />

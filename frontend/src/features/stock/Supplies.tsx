@@ -16,6 +16,7 @@ import { PendingDot } from '@/ui/PendingDot';
 import { Empty, Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import { FormDialog, SubmitButton, useForm } from '@/ui/Form';
+import { useSiteFocus, useSiteLabel } from '@/state/siteFocus';
 import classes from './stock.module.css';
 
 /** A stock movement of a supply. The sign is 1 to add items and -1 to take them out. */
@@ -28,6 +29,11 @@ interface Booking {
 export function Supplies() {
   const t = useText();
   const query = useQuery(queries.supplies());
+  const focus = useSiteFocus();
+  const siteLabel = useSiteLabel();
+  const supplies = (query.data ?? [])
+    .filter(({ site }) => focus === '' || site === focus)
+    .map((supply) => ({ ...supply, store: [siteLabel(supply.site), supply.store].filter(Boolean).join(' · ') }));
   return (
     <Section
       title={t.stock.supplies}
@@ -35,7 +41,7 @@ export function Supplies() {
       action={<Link to="/supplies/new">{t.stock.newSupply}</Link>}
     >
       <Loaded query={query} lines={3}>
-        {(supplies) =>
+        {() =>
           supplies.length === 0 ? (
             <Empty compact title={t.stock.noSupplies} />
           ) : (

@@ -1875,6 +1875,21 @@ export interface Messages {
     pastVisit: (values: { time: string }) => string;
     pastWarning: string;
     absentWarning: (values: { date: string; technician: string }) => string;
+    span: string;
+    day: string;
+    week: string;
+    previousWeek: string;
+    nextWeek: string;
+    weekOf: (values: { date: string }) => string;
+    absentDay: string;
+    saveCalendar: (values: { technician: string }) => string;
+    planTrip: string;
+    tripTitle: (values: { site: string }) => string;
+    tripJobs: string;
+    perJob: string;
+    firstJobs: (values: { count: number }) => string;
+    tripPlanned: (values: { count: number; site: string }) => string;
+    siteWork: (values: { inspections: number; jobs: number }) => string;
   };
   doubleWork: {
     title: string;
@@ -5100,6 +5115,33 @@ export interface Messages {
     eventsOmitted: (values: { count: number }) => string;
     plansOmitted: (values: { count: number }) => string;
   };
+  phoneSites: {
+    access: string;
+    assets: string;
+    assignedTo: (values: { name: string }) => string;
+    checkIn: string;
+    checkOut: string;
+    chooseHint: string;
+    everything: string;
+    facts: (values: { size: string; time: string }) => string;
+    none: string;
+    notDownloaded: string;
+    omitted: (values: { count: number }) => string;
+    openCount: (values: { count: number }) => string;
+    received: (values: { name: string }) => string;
+    recipient: string;
+    recipientHint: string;
+    returnBy: string;
+    returnInPast: string;
+    returned: (values: { name: string }) => string;
+    searchAssets: string;
+    searchTickets: string;
+    take: string;
+    takeFrom: (values: { name: string }) => string;
+    tickets: string;
+    title: string;
+    unassigned: string;
+  };
   phoneStock: {
     cameraFailed: string;
     submitCode: string;
@@ -6090,6 +6132,8 @@ export interface Messages {
     openApp: string;
     toggleVisibility: string;
     joinNameHint: string;
+    organisation: string;
+    organisationHint: string;
   };
   shiftHandover: {
     open: string;
@@ -6224,6 +6268,45 @@ export interface Messages {
     assetsThere: (values: { site: string }) => string;
     assetsRefused: (values: { count: number; reason: string }) => string;
     assetHint: string;
+  };
+  sites: {
+    addLocation: string;
+    all: string;
+    assetCount: (values: { count: number }) => string;
+    closed: string;
+    closedDays: string;
+    country: string;
+    countryMissing: string;
+    countsIn: (values: { calendar: string; zone: string }) => string;
+    lastSync: string;
+    lines: string;
+    locations: string;
+    maintenance: string;
+    nationwide: string;
+    noAccessNotes: string;
+    noDevices: string;
+    noHolidays: string;
+    noLocations: string;
+    noOutage: string;
+    noRegions: string;
+    notSynced: string;
+    onlyAt: (values: { sites: string }) => string;
+    outage: string;
+    plans: string;
+    region: string;
+    sheet: string;
+    state: string;
+    switcher: string;
+    syncUnknown: string;
+    synonyms: string;
+    tickets: string;
+    toCalendars: string;
+    views: {
+      open: string;
+      unassigned: string;
+      overdue: string;
+    };
+    visits: string;
   };
   sla: {
     form: string;

@@ -1,5 +1,6 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { loadStored } from '../database';
 import { startSyncing } from '../syncSchedule';
 import { App } from './App';
 import { features } from './features';
@@ -20,6 +21,7 @@ export async function start(root: HTMLElement): Promise<void> {
   await followSessionLocale();
   flushSync(() => createRoot(root).render(<App />));
   await nextPaint();
+  await loadStored().catch(() => undefined); // a failure was shown at the first attempt
   for (const feature of features) feature.start?.();
   startSyncing([...new Set(features.flatMap(({ datasets = [] }) => datasets))]);
   installApp();

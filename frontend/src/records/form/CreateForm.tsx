@@ -24,6 +24,7 @@ import { useDraftAttachments } from '../attachments/useDraftAttachments';
 import { MoreFieldsButton } from '../fields/MoreFieldsButton';
 import { fieldHelp } from '../fields/fieldHelp';
 import { isFieldApplicable } from '@/state/fieldConditions';
+import { useDefaultSite } from '@/state/siteFocus';
 import { FieldInput } from '../fields/FieldInput';
 import { type FieldSpec, resolveFieldSpec } from '../fields/spec';
 import { useKind } from '../kinds';
@@ -103,6 +104,7 @@ export function CreateForm({
 }: CreateFormProps) {
   const t = useText();
   const meta = useMeta();
+  const defaultSite = useDefaultSite();
   const client = useQueryClient();
   const [draft, setDraft, dropDraft, restored] = useDraft<Draft>(draftKey, empty, isDraft);
   const drop = () => {
@@ -173,6 +175,7 @@ export function CreateForm({
     );
     const template = (draft.template ?? '') === '' ? {} : { template: draft.template ?? '' };
     const record = await api.create(kind, {
+      ...defaultSite,
       id,
       action: 'create',
       fields: filledValues,

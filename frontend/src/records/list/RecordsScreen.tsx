@@ -14,6 +14,7 @@ import { useText } from '@/state/language';
 import { type SavedView, useSavedViews } from '@/state/savedViews';
 import { Page } from '@/ui/page';
 import { LoadingLines } from '@/ui/states';
+import { setSiteFocus, useSiteFocus } from '@/state/siteFocus';
 import type { ListDefinition } from './listDefinition';
 import { RecordBoard } from './RecordBoard';
 import { RecordCalendar } from './RecordCalendar';
@@ -73,6 +74,7 @@ export function RecordsScreen({ title, listing, query: urlQuery, onQuery, ...oth
   const t = useText();
   const kind = useQuery(queries.kinds()).data?.find((one) => one.name === listing.kinds[0]);
   const saved = useSavedViews();
+  const focus = useSiteFocus();
   const { start = standardListDefaults } = listing;
   const unmodified = isUnmodifiedQuery(urlQuery, start);
   if (saved === undefined && unmodified)
@@ -98,7 +100,15 @@ export function RecordsScreen({ title, listing, query: urlQuery, onQuery, ...oth
           ...(urlQuery.at === undefined ? {} : { at: urlQuery.at }),
           ...(urlQuery.span === undefined ? {} : { span: urlQuery.span }),
         };
-  const { query, unknownFields } = dropUnknownFields(wanted, kind, start);
+  const { query: own, unknownFields } = dropUnknownFields(wanted, kind, start);
+  const followsSwitcher = focus !== '' && kind?.shared !== true && own.filters['site'] === undefined;
+  const query = followsSwitcher ? { ...own, filters: { ...own.filters, site: [focus] } } : own;
+  // The switcher's site shows as a filter, but stays out of the URL. Removing that filter resets the switcher.
+  const withoutFocus = (next: RecordQuery): RecordQuery => {
+    const { site, ...filters } = next.filters;
+    if (followsSwitcher && site === undefined) setSiteFocus('');
+    return followsSwitcher && site?.join() === focus ? { ...next, filters } : next;
+  };
   // If a saved view is unmodified, the URL holds only its ID. Clearing everything leaves the view.
   const change = (next: RecordQuery) => {
     const savedView = views.find((one) => one.id === next.saved);
@@ -116,7 +126,9 @@ export function RecordsScreen({ title, listing, query: urlQuery, onQuery, ...oth
     labels: { ...t.records, ...listing.labels?.(t) },
     ...others,
     query,
-    onQuery: change,
+    onQuery: (next) => {
+      change(withoutFocus(next));
+    },
     onView: onQuery,
     views,
     view,

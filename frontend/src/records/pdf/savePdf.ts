@@ -11,7 +11,7 @@ export async function savePdf(
   t: Catalogue,
   name: string,
   address: string,
-  as: 'pdf' | 'html' | 'xlsx' | 'csv' | 'zip' = 'pdf',
+  as: 'pdf' | 'html' | 'xlsx' | 'csv' | 'zip' | 'ics' = 'pdf',
 ): Promise<void> {
   const file = `${name.replace(invalidFileNameChars, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
   try {

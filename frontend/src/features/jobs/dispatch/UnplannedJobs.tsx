@@ -6,6 +6,7 @@ import { DueDate } from '@/records/list/columns';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { PriorityBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
+import { useSiteLabel } from '@/state/siteFocus';
 import classes from './dispatch.module.css';
 import { jobHandle, type Planner } from './drag';
 import { formatDatedSlot, slotOf } from './slots';
@@ -71,12 +72,12 @@ export function UnplannedJobs({ board, text, setText, planner, savePlan }: Unpla
 }
 
 /** An unplanned job with what decides where and when it is planned: priority, location, assignee and due time. */
-function JobCard({ job, planner }: { job: DispatchJob; planner: Planner }) {
+export function JobCard({ job, planner }: { job: DispatchJob; planner: Planner }) {
   const t = useText();
   const language = useLanguage();
   // A job that has a technician and a visit is unplanned only because that visit is over.
   const pastVisit = job.assignee === null ? null : slotOf(job);
-  const details = [job.place, job.assignee?.title].filter(Boolean).join(' · ');
+  const details = [useSiteLabel()(job.site), job.place, job.assignee?.title].filter(Boolean).join(' · ');
   return (
     <UnstyledButton className={classes.card ?? ''} {...jobHandle(job, planner, () => null)}>
       <span className={classes.cardHead}>

@@ -16,6 +16,7 @@ const job = (id: string, start: string, end: string, statusPhase = 'open'): Disp
   start: at(start),
   end: at(end),
   due: null,
+  site: 'LYO',
   place: '',
   assignee: null,
   priority: '',

@@ -1,6 +1,6 @@
 import type { DispatchJob } from '@/bridge/api.gen';
 import { plusDays, startOfDay } from '@/lib/days';
-import { timeOfDay, toLocalInput } from '@/lib/time';
+import { fromLocalInput, timeOfDay, toLocalInput } from '@/lib/time';
 import { siteFormat } from '@/lib/zone';
 
 /** A period in Unix milliseconds. Its end is not part of it. */
@@ -61,6 +61,13 @@ export function proposedStart(day: string, now: Date): string {
   const usual = `${day}T09:00`;
   const next = toLocalInput(new Date((Math.floor(now.getTime() / stepMs) + 1) * stepMs));
   return usual > next ? usual : next;
+}
+
+/** Returns when a further visit on a day can begin: at the usual time, or after the last of the technician's visits on that day. */
+export function nextFreeStart(jobs: readonly DispatchJob[], day: string, now: Date): number {
+  const whole = daySlot(day);
+  const usual = fromLocalInput(now.getTime() < whole.end ? proposedStart(day, now) : `${day}T09:00`)?.getTime();
+  return Math.max(usual ?? whole.start, ...overlappingJobs(jobs, whole, '').map((job) => slotOf(job)?.end ?? 0));
 }
 
 /** The room for a title beside its bar, as in the style sheet. */

@@ -23,7 +23,11 @@ export const boardQuery = (query: QueryOf<'/dispatch'>) =>
   });
 
 /** Saves the plan that `change` derives from a job's current one, and returns whether it succeeded. Null stands for no planned visit. */
-export type SavePlan = (job: DispatchJob, change: (current: Plan | null) => Plan | null) => Promise<boolean>;
+export type SavePlan = (
+  job: DispatchJob,
+  change: (current: Plan | null) => Plan | null,
+  options?: { isSilent: true },
+) => Promise<boolean>;
 
 const timestamp = (at: number | undefined) =>
   at === undefined ? null : new Date(at).toISOString().replace('.000Z', 'Z');
@@ -38,19 +42,20 @@ export function usePlanning(): SavePlan {
   const toastWithUndo = useToastWithUndo();
   const queue = useRef(Promise.resolve(true));
 
-  const save: SavePlan = async (job, change) => {
+  const save: SavePlan = async (job, change, options) => {
     const detail = { ...queries.detail(job.id), staleTime: 0 };
     const { fields } = await client.fetchQuery(detail);
     const names = isTicketKind(job.kind) ? ['assignee', 'visit_start', 'visit_end'] : ['assignee', 'start', 'end'];
     const [assignee, start, end] = names.map((name) => fields.find((field) => field.name === name));
-    if (assignee === undefined || start === undefined || end === undefined) return false;
-    const slot = slotOf({ start: rawText(start.value), end: rawText(end.value) });
+    if (assignee === undefined) return false;
+    const slot = slotOf({ start: rawText(start?.value ?? null), end: rawText(end?.value ?? null) });
     const plan = change(slot && { ...slot, technician: rawText(assignee.value) });
     const assignment = plan === null ? [] : mutationsFor(assignee, assignee, plan.technician);
     const isMoved = plan?.start !== slot?.start || plan?.end !== slot?.end;
+    // An inspection has a due date and no times, so planning only assigns it.
     const times = [
-      ...mutationsFor(start, start, timestamp(plan?.start)),
-      ...mutationsFor(end, end, timestamp(plan?.end)),
+      ...(start ? mutationsFor(start, start, timestamp(plan?.start)) : []),
+      ...(end ? mutationsFor(end, end, timestamp(plan?.end)) : []),
     ];
     const changes = isMoved ? [...assignment, ...times] : assignment;
     if (changes.length === 0) return true;
@@ -58,6 +63,7 @@ export function usePlanning(): SavePlan {
     if (!(await saveEdit(client, job.id, assignment.length > 0 ? 'assign' : 'edit', changes, { startsLater })))
       return false;
     void client.invalidateQueries({ queryKey: keys.jobs });
+    if (options?.isSilent) return true;
     const number = numberOf(job);
     const saved = client.getQueryData(detail.queryKey)?.fields.find((field) => field.name === 'assignee');
     toastWithUndo(
@@ -73,9 +79,9 @@ export function usePlanning(): SavePlan {
   };
 
   // Saves are queued, so that each key press starts from the result of the previous one.
-  return (job, change) => {
+  return (job, change, options) => {
     queue.current = queue.current
-      .then(() => save(job, change))
+      .then(() => save(job, change, options))
       .catch((error: unknown) => {
         toastError(error);
         return false;

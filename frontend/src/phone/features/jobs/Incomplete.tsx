@@ -1,7 +1,6 @@
 import type { PhoneFormField } from '@/bridge/api.gen';
 import { fieldLabel } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
-import { useDataset } from '../../datasets';
 import { enqueue } from '../../outbox';
 import { Section } from '../../ui/layout';
 import { Form } from './Form';
@@ -9,16 +8,17 @@ import { FormInput } from './FormInput';
 import { optionsOf, parseInput } from './formValues';
 import { isIncomplete, type JobProps, seenIn, subjectOf } from './job';
 import { useDraftForm } from './useDraftForm';
+import { useFormFields } from './useJobs';
 
 /** Asks for the values that the configuration requires and that a job lacks. */
 export function Incomplete({ job }: JobProps) {
   const t = useText();
-  const definitions = useDataset('jobs')?.formFields[job.kind];
+  const definitions = useFormFields(job.kind);
   if (!isIncomplete(job)) return null;
   return (
     <Section title={t.pendingEdits.incompleteTitle}>
       {job.incomplete?.map(({ name, editable }) => {
-        const field = definitions?.[name];
+        const field = definitions[name];
         return editable && field ? (
           <MissingValue key={`${job.id}/${name}`} job={job} field={field} />
         ) : (

@@ -2,6 +2,8 @@ import { Button } from '@mantine/core';
 import { Link, useParams } from 'wouter';
 import { isVisitInProgress } from '@/records/visits/steps';
 import { useText } from '@/state/language';
+import { useDataset } from '../../datasets';
+import { enqueue } from '../../outbox';
 import { Conflicts } from '../../ui/Conflicts';
 import { Buttons, Notice, RenderedText, Section } from '../../ui/layout';
 import { NotOnPhone, Screen } from '../../ui/Screen';
@@ -20,7 +22,7 @@ import { Signatures } from './Signatures';
 import { SignScreen } from './SignScreen';
 import { StatusScreen } from './StatusScreen';
 import { TimeEntries } from './TimeEntries';
-import { useJobs } from './useJobs';
+import { useJob } from './useJobs';
 import { VisitSteps } from './VisitSteps';
 import { VisitTimes } from './VisitTimes';
 
@@ -28,7 +30,8 @@ import { VisitTimes } from './VisitTimes';
 export function JobScreen() {
   const t = useText();
   const { id, view } = useParams();
-  const job = useJobs().find((candidate) => candidate.id === id);
+  const job = useJob(id ?? '');
+  const isOwn = useDataset('jobs')?.jobs.some((own) => own.id === id) === true;
   if (job === undefined) return <NotOnPhone />;
   if (view === 'scan') return <ScanScreen job={job} />;
   if (view === 'sign') return <SignScreen job={job} />;
@@ -43,9 +46,9 @@ export function JobScreen() {
   ];
   const open = tabs.find(({ href }) => href === `${path}/${view ?? ''}`) ?? details;
   return (
-    <Screen title={job.title} back="/">
+    <Screen title={job.title} back={isOwn ? '/' : `/sites/${job.site ?? ''}`}>
       <JobFacts job={job} />
-      {!job.assigned && <Notice tone="risk">{t.phoneJobs.reassigned}</Notice>}
+      {!job.assigned && (isOwn ? <Notice tone="risk">{t.phoneJobs.reassigned}</Notice> : <Take job={job} />)}
       {job.statusPhase === 'paused' && job.holdReason !== undefined && (
         <Notice tone="risk">
           {t.term('Hold reason')}: {job.holdReason}
@@ -77,6 +80,27 @@ export function JobScreen() {
       </nav>
       <open.Content job={job} />
     </Screen>
+  );
+}
+
+/** Says who has a site's ticket, and offers to take it. */
+function Take({ job }: JobProps) {
+  const t = useText();
+  const { assignee } = job;
+  const take = () => {
+    if (assignee !== undefined && !confirm(t.phoneSites.takeFrom({ name: assignee.title }))) return;
+    void enqueue('take', {
+      record: job.id,
+      input: assignee === undefined ? {} : { from: assignee.id },
+      label: (t) => t.phoneSites.take,
+      subject: subjectOf(job),
+    });
+  };
+  return (
+    <>
+      <p>{assignee === undefined ? t.phoneSites.unassigned : t.phoneSites.assignedTo({ name: assignee.title })}</p>
+      <Button onClick={take}>{t.phoneSites.take}</Button>
+    </>
   );
 }
 

@@ -100,7 +100,10 @@ export function Parts(props: PartsProps) {
 function NewPart(props: PartsProps & { booked: readonly SupplyView[] }) {
   const { job, visit, booked } = props;
   const t = useText();
-  const { supplies = [], omitted = 0 } = useDataset('parts') ?? {};
+  const { supplies: all = [], omitted = 0 } = useDataset('parts') ?? {};
+  // Parts come from the stock of the job's site, or were brought from the person's own.
+  const sites = [job.site, useDataset('sites')?.home];
+  const supplies = all.filter(({ site }) => sites.includes(undefined) || sites.includes(site));
   const bookings = useUnsent('book-part');
   const [nameKey, amountKey] = [`${job.id}/part`, `${job.id}/quantity`];
   const [typed, setTyped] = useDraft(nameKey);

@@ -7,7 +7,6 @@ import { editMarkdown, unescapeMarkdown } from '@/lib/literalText';
 import { isFieldApplicable } from '@/state/fieldConditions';
 import { useLanguage, useText } from '@/state/language';
 import { rawText } from '@/state/mutations';
-import { useDataset } from '../../datasets';
 import { enqueue } from '../../outbox';
 import { Notice, Section } from '../../ui/layout';
 import { Screen } from '../../ui/Screen';
@@ -17,6 +16,7 @@ import { optionsOf, parseInput } from './formValues';
 import { type JobProps, seenIn, subjectOf } from './job';
 import { JobFacts } from './JobFacts';
 import { hasDraft, useDraftForm } from './useDraftForm';
+import { useFormFields } from './useJobs';
 
 const formKey = (job: string, { to }: PhoneJobTransition) => `${job}/to-${to}`;
 
@@ -53,7 +53,7 @@ function TransitionForm({ job: current, next, close }: JobProps & { next: PhoneJ
   const [, navigate] = useLocation();
   // A sync must not change the form while it is open.
   const [job] = useState(current);
-  const [definitions] = useState(useDataset('jobs')?.formFields[job.kind] ?? {});
+  const [definitions] = useState(useFormFields(job.kind));
   const { required = [], optional = [], tasks = 0 } = next;
   const names = [...required, ...optional];
   const inputs = names

@@ -52,6 +52,7 @@ const toner: SupplyView = {
   id: 'toner',
   kind: 'supply',
   title: 'Toner',
+  site: 'LYO',
   store: '',
   quantity: 9,
   minimum: 0,

@@ -5,6 +5,7 @@ import type { Action } from '../../outbox';
 
 /** The actions that concern a job or one of its visits. */
 export const jobActions = [
+  'take',
   'set',
   'transition',
   'note',
@@ -101,6 +102,8 @@ const emptyVisit = {
 function jobAfter(job: PhoneJob, { name, input, record }: JobAction, { me }: Context): PhoneJob {
   const created = { id: record, technician: me, mine: true, pending: true };
   switch (name) {
+    case 'take':
+      return { ...job, assigned: true, assignee: me };
     case 'set':
       return withJobValue(job, input.field, sentValue(input.value));
     case 'transition':

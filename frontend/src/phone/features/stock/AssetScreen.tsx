@@ -1,9 +1,12 @@
-import { useParams } from 'wouter';
+import { Button } from '@mantine/core';
+import { Link, useParams } from 'wouter';
 import { storedDateToDay } from '@/lib/dateOnly';
 import { formatIsoDay } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { StatusBadge } from '@/ui/badges';
 import { useUnsentAssets } from '../../assetLookup';
+import { useDataset } from '../../datasets';
+import { useUnsent } from '../../outbox';
 import { Conflicts } from '../../ui/Conflicts';
 import { AssetInspections } from '../../ui/InspectionRows';
 import { Inline, Rows, UnsentBadge } from '../../ui/layout';
@@ -20,6 +23,8 @@ export function AssetScreen() {
   const { assets, statuses } = useAssets();
   const unsent = useUnsentAssets().find((other) => other.id === id);
   const asset = unsent ?? assets.find((other) => other.id === id);
+  const mayEdit = useDataset('stocktakes')?.mayCount === true;
+  const isHandedOver = useUnsent('hand-over').some(({ input }) => input.asset === id);
   if (asset === undefined) return <NotOnPhone back="/scan" />;
   const status = statuses[asset.status];
   const facts = {
@@ -36,8 +41,13 @@ export function AssetScreen() {
         <span className="muted">{asset.number}</span>
         {status !== undefined && <StatusBadge status={asset.status} {...status} />}
         {asset.lent === true && t.stock.onLoan}
-        {unsent && <UnsentBadge />}
+        {(unsent !== undefined || isHandedOver) && <UnsentBadge />}
       </Inline>
+      {mayEdit && unsent === undefined && status?.phase !== 'closed' && (
+        <Button component={Link} href={`/assets/${id}/handover`}>
+          {asset.userId === undefined ? t.phoneSites.checkOut : t.phoneSites.checkIn}
+        </Button>
+      )}
       <LogButtons code={asset.tag ?? (asset.number || asset.id)} isKnown />
       <Conflicts fields={asset.conflicts ?? []} />
       <Rows>

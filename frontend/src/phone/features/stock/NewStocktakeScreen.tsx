@@ -1,10 +1,12 @@
 import { Button, TextInput, UnstyledButton } from '@mantine/core';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { listLocations } from '@/entities/stock/locations';
 import { containsText } from '@/lib/collation';
 import { useText } from '@/state/language';
+import { useCarriedSites } from '../../carriedSites';
 import { useDataset } from '../../datasets';
 import { useDraft } from '../../drafts';
+import { Buttons } from '../../ui/layout';
 import { LongList } from '../../ui/LongList';
 import { Screen } from '../../ui/Screen';
 import { useStartRound } from './useStock';
@@ -15,15 +17,34 @@ const draftKey = 'stocktake/location';
 export function NewStocktakeScreen() {
   const t = useText();
   const assets = useDataset('assets')?.assets;
+  const sites = useCarriedSites();
+  const [site, setSite] = useState(useDataset('sites')?.home);
   const locations = useMemo(
-    () => listLocations((assets ?? []).map(({ location = '' }) => ({ key: location, count: 1 }))),
-    [assets],
+    () =>
+      listLocations(
+        (assets ?? []).filter((asset) => asset.site === site).map(({ location = '' }) => ({ key: location, count: 1 })),
+      ),
+    [assets, site],
   );
   const [typed, setTyped] = useDraft(draftKey);
   const place = typed.trim();
   const startRound = useStartRound();
   return (
     <Screen title={t.stock.startStocktake} back="/scan">
+      {sites.some(({ code }) => code !== site) && (
+        <Buttons>
+          {sites.map(({ code, name }) => (
+            <Button
+              key={code}
+              variant={code === site ? 'filled' : 'default'}
+              aria-pressed={code === site}
+              onClick={() => setSite(code)}
+            >
+              {name}
+            </Button>
+          ))}
+        </Buttons>
+      )}
       <TextInput
         label={t.stock.where}
         description={t.stock.whereHint}
@@ -31,7 +52,7 @@ export function NewStocktakeScreen() {
         value={typed}
         onChange={(event) => setTyped(event.currentTarget.value)}
       />
-      <Button disabled={place === ''} onClick={() => void startRound(place, [draftKey])}>
+      <Button disabled={place === ''} onClick={() => void startRound({ place, site }, [draftKey])}>
         {t.stock.begin}
       </Button>
       <LongList items={locations.filter(({ name }) => containsText(name, place))}>

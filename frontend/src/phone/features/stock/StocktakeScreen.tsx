@@ -40,7 +40,8 @@ function Stocktake({ stocktake }: { stocktake: PhoneStocktake }) {
   const { findings, progress } = tally(stocktake, list);
   // The asset may have been moved since it was scanned.
   const lastAsset = list.assets.find(({ id }) => id === last?.asset?.id);
-  const lastScan: ShownScan | null = last && lastAsset ? { ...last, outcome: outcomeOf(lastAsset, place, list) } : last;
+  const lastScan: ShownScan | null =
+    last && lastAsset ? { ...last, outcome: outcomeOf(lastAsset, stocktake, list) } : last;
 
   const recordAsset = async (into: string, asset: PhoneListedAsset) => {
     const again = seen.includes(asset.id);
@@ -51,7 +52,7 @@ function Stocktake({ stocktake }: { stocktake: PhoneStocktake }) {
       input: { round: into },
     };
     if (again || (await enqueue('stocktake-scan', action)))
-      setLast({ outcome: outcomeOf(asset, place, list), asset, code: '', again });
+      setLast({ outcome: outcomeOf(asset, stocktake, list), asset, code: '', again });
   };
   const undoFound = async (from: string, asset: PhoneListedAsset) => {
     const isStored = await enqueue('stocktake-scan', {
@@ -93,7 +94,7 @@ function Stocktake({ stocktake }: { stocktake: PhoneStocktake }) {
         {round !== undefined && <LastScan scanned={lastScan} />}
       </div>
       {round !== undefined && <ScanField onScan={(code) => void recordCode(round, code.slice(0, maxCodeLength))} />}
-      {round === undefined && mayCount && <Button onClick={() => void startRound(place)}>{t.stock.begin}</Button>}
+      {round === undefined && mayCount && <Button onClick={() => void startRound(stocktake)}>{t.stock.begin}</Button>}
       <AssetLimitNotice />
       <Findings
         stocktake={stocktake}

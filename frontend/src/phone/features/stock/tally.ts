@@ -24,7 +24,7 @@ export function withUnsent(downloaded: readonly PhoneStocktake[], unsent: readon
   for (const { name, record, input, at } of unsent) {
     const stocktake = findByRound(stocktakes, name === 'stocktake-scan' ? input.round : record);
     if (stocktake === undefined) {
-      if (name === 'stocktake-start') addRound(stocktakes, record, input.place, at);
+      if (name === 'stocktake-start') addRound(stocktakes, record, input, at);
     } else if (name === 'stocktake-scan') {
       applyScan(stocktake, record, input);
     } else if (name === 'stocktake-code') {
@@ -47,14 +47,15 @@ function applyScan(stocktake: PhoneStocktake, asset: string, scan: ActionInput<'
 }
 
 /** Adds the person's round to a recent stock-take of the same location, or else as a new one. */
-function addRound(stocktakes: PhoneStocktake[], id: string, place: string, begun: string): void {
+function addRound(stocktakes: PhoneStocktake[], id: string, { place, site }: Place, begun: string): void {
   const round = { id, begun, open: true, mine: true };
   const joined = stocktakes.find(
     (other) =>
+      isSameSite(other.site, site) &&
       normalise(other.place) === normalise(place) &&
       other.rounds.some((earlier) => Date.parse(begun) - Date.parse(earlier.begun) <= maxRoundGapMs),
   );
-  if (joined === undefined) stocktakes.unshift({ place, rounds: [round], seen: [], unknown: [] });
+  if (joined === undefined) stocktakes.unshift({ place, site, rounds: [round], seen: [], unknown: [] });
   else joined.rounds.push(round);
 }
 
@@ -88,16 +89,25 @@ export function unsentLocations(
   return locations;
 }
 
+/** Where a stock-take counts. Data from a node of 0.4 has no sites. */
+export type Place = Pick<PhoneStocktake, 'place' | 'site'>;
+
+const isSameSite = (a?: string, b?: string) => a === undefined || b === undefined || a === b;
+
+/** Reports whether an asset is recorded at a place, or at a location below it. */
+const belongsAt = (asset: PhoneListedAsset, { place, site }: Place) =>
+  isSameSite(asset.site, site) && [asset.location, ...(asset.around ?? [])].some((name) => isWithin(name, place));
+
 /** Classifies an asset that was seen at a place. */
-export function outcomeOf(asset: PhoneListedAsset, place: string, { statuses }: PhoneAssetList) {
+export function outcomeOf(asset: PhoneListedAsset, where: Place, { statuses }: PhoneAssetList) {
   if (statuses[asset.status]?.phase === 'closed') return 'retired';
-  return isWithin(asset.location, place) ? 'found' : 'elsewhere';
+  return belongsAt(asset, where) ? 'found' : 'elsewhere';
 }
 
 export type Finding = 'found' | 'elsewhere' | 'retired' | 'missing' | 'onLoan';
 
 /** Compares a stock-take with the assets. Neither an asset on loan nor a duplicate record of a scanned tag is missing. */
-export function tally({ place, seen }: PhoneStocktake, list: PhoneAssetList) {
+export function tally({ seen, ...where }: PhoneStocktake, list: PhoneAssetList) {
   const findings: Record<Finding, PhoneListedAsset[]> = {
     found: [],
     elsewhere: [],
@@ -107,10 +117,10 @@ export function tally({ place, seen }: PhoneStocktake, list: PhoneAssetList) {
   };
   const seenIds = new Set(seen);
   const seenTags = new Set(list.assets.filter(({ id }) => seenIds.has(id)).map(({ tag }) => tag?.toLowerCase()));
-  const isExpected = ({ status, location }: PhoneListedAsset) =>
-    list.statuses[status]?.phase === 'open' && status !== 'ordered' && isWithin(location, place);
+  const isExpected = (asset: PhoneListedAsset) =>
+    list.statuses[asset.status]?.phase === 'open' && asset.status !== 'ordered' && belongsAt(asset, where);
   for (const asset of list.assets) {
-    if (seenIds.has(asset.id)) findings[outcomeOf(asset, place, list)].push(asset);
+    if (seenIds.has(asset.id)) findings[outcomeOf(asset, where, list)].push(asset);
     else if (isExpected(asset) && !seenTags.has(asset.tag?.toLowerCase() ?? ''))
       findings[asset.lent === true ? 'onLoan' : 'missing'].push(asset);
   }

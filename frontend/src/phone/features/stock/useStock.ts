@@ -5,11 +5,11 @@ import { compareNames } from '@/lib/collation';
 import { newId } from '@/lib/ids';
 import { useDataset } from '../../datasets';
 import { enqueue, useUnsent } from '../../outbox';
-import { stockActions, unsentLocations, withUnsent } from './tally';
+import { type Place, stockActions, unsentLocations, withUnsent } from './tally';
 
 const noAssets: PhoneAssetList = { assets: [], statuses: {}, total: 0 };
 
-/** Returns the assets by location and name, including the corrections that are still in the outbox. */
+/** Returns the assets by location and name, including the corrections and handovers that are still in the outbox. */
 export function useAssets(): PhoneAssetList {
   const list = useDataset('assets') ?? noAssets;
   const sorted = useMemo(
@@ -20,11 +20,17 @@ export function useAssets(): PhoneAssetList {
     [list],
   );
   const moved = unsentLocations(useStocktakes(), useUnsent('asset-location', 'stocktake-scan'));
+  const handovers = new Map(useUnsent('hand-over').map(({ input }) => [input.asset, input]));
   return {
     ...list,
-    assets: sorted.map((asset) =>
-      moved.has(asset.id) ? { ...asset, location: moved.get(asset.id) || undefined } : asset,
-    ),
+    assets: sorted.map((held) => {
+      const asset = moved.has(held.id) ? { ...held, location: moved.get(held.id) || undefined, around: [] } : held;
+      const { direction, person, signer, until = '' } = handovers.get(asset.id) ?? {};
+      if (direction === undefined) return asset;
+      return direction === 'out'
+        ? { ...asset, status: 'in_use', userId: person, user: signer, lent: until !== '' }
+        : { ...asset, status: 'in_stock', userId: undefined, user: undefined, lent: false };
+    }),
   };
 }
 
@@ -33,16 +39,16 @@ export const useStocktakes = (): PhoneStocktake[] =>
   withUnsent(useDataset('stocktakes')?.stocktakes ?? [], useUnsent(...stockActions));
 
 /** Returns a function that starts the person's round at a location and opens it. */
-export function useStartRound(): (place: string, drafts?: string[]) => Promise<void> {
+export function useStartRound(): (where: Place, drafts?: string[]) => Promise<void> {
   const [, navigate] = useLocation();
   const [record] = useState(newId);
-  return async (place, drafts) => {
+  return async ({ place, site }, drafts) => {
     if (
       await enqueue('stocktake-start', {
         record,
         label: (t) => t.stock.startStocktake,
         subject: place,
-        input: { place },
+        input: { place, ...(site && { site }) },
         drafts,
       })
     )

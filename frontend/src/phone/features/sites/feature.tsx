@@ -1,0 +1,15 @@
+import { IconBuilding } from '@tabler/icons-react';
+import { lazy } from 'react';
+import type { PhoneFeature } from '../../feature';
+import { SitesSection } from './SitesSection';
+
+export const feature: PhoneFeature = {
+  order: 38,
+  datasets: ['sites'],
+  screens: {
+    '/sites': lazy(async () => ({ default: (await import('./ChoiceScreen')).ChoiceScreen })),
+    '/sites/:code/:view?': lazy(async () => ({ default: (await import('./SiteScreen')).SiteScreen })),
+  },
+  navigation: [{ path: '/sites', label: (t) => t.phoneSites.title, icon: IconBuilding }],
+  HomeSection: SitesSection,
+};
