@@ -41,7 +41,7 @@ func ValidateInput(ctx context.Context, v *Services, drafts ...record.Draft) err
 
 // validateRecordInput validates what a draft enters into one record. first is its first mutation of that record.
 func validateRecordInput(ctx context.Context, v *Services, first *record.Mutation, draft *record.Draft) error {
-	before := &record.State{ID: first.Record, Kind: first.Kind}
+	before := &record.State{ID: first.Record, Kind: first.Kind, Space: draft.Space}
 	if first.Op != record.OpCreate {
 		stored, err := v.Store.View(first.Record)
 		if err != nil {
@@ -95,6 +95,6 @@ func enteredValues(before *record.State, mutations []record.Mutation) EnteredVal
 	}
 	return EnteredValues{
 		Added:  &record.State{ID: before.ID, Kind: before.Kind, Fields: added},
-		Result: &record.State{ID: before.ID, Kind: before.Kind, Fields: result},
+		Result: &record.State{ID: before.ID, Kind: before.Kind, Space: before.Space, Fields: result},
 	}
 }

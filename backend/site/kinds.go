@@ -225,7 +225,10 @@ func workflowStates(v *Services, kind string) []StateDetail {
 func (se *Services) SiteNames() []SiteName {
 	names := []SiteName{}
 	for _, state := range se.Desk.Records().Find(identity.Site, nil) {
-		names = append(names, SiteName{Code: state.Text(identity.FieldCode), Name: state.Text(identity.FieldTitle)})
+		// Two offline devices can give two sites one code.
+		if code := state.Text(identity.FieldCode); !slices.ContainsFunc(names, func(older SiteName) bool { return older.Code == code }) {
+			names = append(names, SiteName{Code: code, Name: state.Text(identity.FieldTitle)})
+		}
 	}
 	slices.SortStableFunc(names, func(a, b SiteName) int { return se.CompareNames(a.Name, b.Name) })
 	return names

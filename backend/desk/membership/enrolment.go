@@ -25,6 +25,16 @@ const (
 // newSiteCodePattern matches the code of a new site, which appears in ticket numbers.
 var newSiteCodePattern = regexp.MustCompile(`^[A-Z][A-Z0-9]{1,5}$`)
 
+// CheckSiteCode fails with fault.Invalid if a site cannot be given a code, whether or not another has it.
+func CheckSiteCode(code string) error {
+	if newSiteCodePattern.MatchString(code) {
+		return nil
+	}
+	return fault.New(fault.Invalid, "desk.Found", i18n.T(
+		"desk.siteCodeInvalid", "The site code must have two to six capital letters or digits and start with a letter, such as LYO.",
+	))
+}
+
 // Founding describes the first site, person and device of a new cluster.
 type Founding struct {
 	SiteName   string
@@ -43,14 +53,8 @@ func (f *Founding) Check() error {
 	switch {
 	case f.SiteName == "":
 		return fault.New(fault.Invalid, op, i18n.T("desk.siteNameMissing", "The site needs a name, such as Lyon office."))
-	case !newSiteCodePattern.MatchString(f.SiteCode):
-		return fault.New(
-			fault.Invalid, op,
-			i18n.T(
-				"desk.siteCodeInvalid",
-				"The site code must have two to six capital letters or digits and start with a letter, such as LYO.",
-			),
-		)
+	case CheckSiteCode(f.SiteCode) != nil:
+		return CheckSiteCode(f.SiteCode)
 	case f.Person != (record.ID{}) && f.PersonName == "":
 		return fault.New(fault.Invalid, op, i18n.T("desk.personNameMissing", "Enter your name, so that others can see who did what."))
 	}

@@ -22,11 +22,23 @@ func SitesField(description string) Field {
 	return Optional("sites", List(description, Text("a site's code or name")))
 }
 
-// NeedsSiteConditions reports whether adding or changing a file of this configuration needs SiteConditions.
-func (c *Configuration) NeedsSiteConditions(file string) bool {
-	return !slices.ContainsFunc(c.Recurring, func(r automation.Recurring) bool { return r.File == file }) &&
-		!strings.HasPrefix(file, "dashboards/") &&
-		slices.ContainsFunc(c.NamedRecords(), func(name NamedRecord) bool { return name.File == file && name.Kind == identity.Site })
+// SitesNamedIn returns the sites to which a file of this configuration is limited. If there are any, publishing it needs SiteConditions.
+func (c *Configuration) SitesNamedIn(file string) (names []string) {
+	if slices.ContainsFunc(c.Recurring, func(r automation.Recurring) bool { return r.File == file }) ||
+		strings.HasPrefix(file, "dashboards/") {
+		return nil // 0.4 knows these
+	}
+	for _, name := range c.NamedRecords() {
+		if name.File == file && name.Kind == identity.Site {
+			names = append(names, name.Name)
+		}
+	}
+	return names
+}
+
+// UnknownSite returns the problem of a file that names a site which does not exist.
+func UnknownSite(file, name string) Problem {
+	return fileProblem(file, i18n.T("config.unknownSite", "There is no site “{{.name}}”. Correct its code or name.", "name", name))
 }
 
 // OfficeCalendar is the key of the starter's business hours.

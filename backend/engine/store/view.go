@@ -56,12 +56,13 @@ func (s *Store) View(id record.ID) (*record.State, error) {
 		s.mu.RUnlock()
 		return cached, nil
 	}
-	spaces, tentative, preview, revision := s.spacesLocked(id), s.pending.records[id], s.previews[id], s.revision
+	tentative, preview, revision := s.pending.records[id], s.previews[id], s.revision
 	committed, withdrawn := s.recent.find(id), s.withdrawn
 	if committed != nil && len(tentative) == 0 && preview == nil && !s.closed {
 		s.mu.RUnlock()
 		return withdrawn.hide(committed), nil
 	}
+	spaces := s.spacesLocked(id)
 	r, err := s.readerLocked()
 	s.mu.RUnlock()
 	if err != nil {

@@ -15,6 +15,7 @@ func TestAnOutlineShowsEveryNameAndWhatItTakes(t *testing.T) {
 		"sla/standard.yaml": `label: …
 kind: incident | request
 default: true | false (optional)
+sites: […, …] (optional)
 calendar: … (optional)
 on_change: retroactive | retroactive, ignoring pauses | restart (optional)
 new_tickets_only: true | false (optional)

@@ -60,7 +60,7 @@ func (se *Service) requireFeatures(ctx context.Context, published config.Hash, d
 		if err == nil && !edit.Remove && c.NeedsUnifiedFolders(edit.Path) {
 			err = gate.Require("configsync.Publish", config.UnifiedFolders)
 		}
-		if err == nil && !edit.Remove && c.NeedsSiteConditions(edit.Path) {
+		if err == nil && !edit.Remove && len(c.SitesNamedIn(edit.Path)) > 0 {
 			err = gate.Require("configsync.Publish", config.SiteConditions)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/site"
@@ -129,6 +130,9 @@ func (se *Service) submit(ctx context.Context, message string) (configedit.Publi
 		return configedit.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
 	loaded, _ := se.env.Schema.Load(tree)
+	if problems := se.unknownSites(tree, loaded); len(problems) > 0 {
+		return configedit.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
+	}
 	if err := se.requireFeatures(ctx, published, tree, loaded); err != nil {
 		return configedit.Publication{}, none, err
 	}
@@ -141,6 +145,19 @@ func (se *Service) submit(ctx context.Context, message string) (configedit.Publi
 	}
 	edit, err := se.env.Desk().Publish(ctx, se.actor(ctx), string(from), string(draft), pack)
 	return configedit.Publication{Commit: string(draft)}, edit, err
+}
+
+// unknownSites returns a problem for each site that a changed file of a draft is limited to, and that has never existed.
+func (se *Service) unknownSites(draft config.Tree, c *config.Configuration) (problems []config.Problem) {
+	d := se.env.Desk()
+	for _, edit := range EditsBetween(se.InForce().Tree, draft) {
+		for _, name := range c.SitesNamedIn(edit.Path) {
+			if d.Records().SiteNamed(name) == "" && len(d.Named(identity.Site, edit.Path, name)) == 0 {
+				problems = append(problems, config.UnknownSite(edit.Path, name))
+			}
+		}
+	}
+	return problems
 }
 
 // publicationBase imports the committed publications, and returns the commit that the next publication's compare-and-swap expects (from)

@@ -29,7 +29,7 @@ journey('a branch is set up, planned as one trip, and worked on from an offline 
   await page.goto(new URL('/dispatch?span=week', page.url()).href);
   await page.getByRole('button', { name: 'Plan a trip to Berlin' }).click();
   await chooseOption(page.getByRole('dialog').getByRole('combobox', { name: 'Technician' }), 0);
-  await page.getByRole('button', { name: 'Plan visit' }).click();
+  await page.getByRole('button', { name: 'Plan trip' }).click();
   await expect(page.getByText('2 jobs planned in Berlin.')).toBeVisible();
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByText('2 jobs, 0 inspections')).toBeVisible();
@@ -40,7 +40,7 @@ journey('a branch is set up, planned as one trip, and worked on from an offline 
   const phone = await Phone.start(world, gateway);
   await phone.pair(device);
   const main = () => phone.page.getByRole('main');
-  await phone.open('/sites');
+  await phone.open('/site-choice');
   await main().getByRole('checkbox', { name: 'Berlin' }).click();
   await expect(main().getByText(/kB · As of/)).toHaveCount(2);
   await phone.goOffline();

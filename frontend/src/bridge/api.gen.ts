@@ -14445,6 +14445,8 @@ export interface components {
         PhoneLocationUpdate: {
             /** @description the location that the phone showed */
             from: string;
+            /** @description the code of the site at which it was scanned */
+            site?: string;
             to: string;
         };
         PhoneLog: {
@@ -16965,6 +16967,8 @@ export interface components {
              * @description those whose home site it is
              */
             devices: number;
+            /** @description this device is one of them */
+            here: boolean;
             id: string;
             /**
              * Format: date-time

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/engine/query"
@@ -71,6 +72,7 @@ type PhoneUnknownCode struct {
 type PhoneLocationUpdate struct {
 	From string `json:"from" doc:"the location that the phone showed"`
 	To   string `json:"to" minLength:"1"`
+	Site string `json:"site,omitempty" doc:"the code of the site at which it was scanned"`
 }
 
 // isOwnOrLocal reports whether a round is the person's own, or at their site.
@@ -197,6 +199,12 @@ func RecordUnknownCode(ctx context.Context, v *site.Services, action phone.Actio
 // moved the asset meanwhile, which is a sync conflict.
 func CorrectLocation(ctx context.Context, v *site.Services, action phone.Action, in *PhoneLocationUpdate) error {
 	state, err := v.NewReadContext().Find(ctx, asset.Asset, action.Record.String())
+	if err == nil && in.Site != "" && in.Site != state.Space.Site() {
+		err = fault.New(fault.Conflict, "api.correctLocation", i18n.T(
+			"asset.atOtherSite", "This asset belongs to the site {{.site}}. Update its location in the stocktake on a desktop, which moves it.",
+			"site", state.Space.Site(),
+		))
+	}
 	if err != nil || state.Text(asset.FieldLocation) == in.To {
 		return err
 	}

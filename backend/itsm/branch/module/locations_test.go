@@ -28,6 +28,7 @@ func TestAStocktakeCoversItsOwnSiteAndTheLocationsBelowItsPlace(t *testing.T) {
 	}
 	circle := apptest.EditBody(apptest.Fields{"op": "set", "field": "parent_location", "value": kitchen})
 	c.AssertRefused(t, "/records/"+office+"/changes", circle, "within itself")
+	c.AssertRefused(t, "/records/location", apptest.CreateBody("title", "office"), "already has")
 }
 
 func TestEveryPlaceOfAnAssetGetsIntoTheTreeOfItsSite(t *testing.T) {

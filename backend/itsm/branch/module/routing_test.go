@@ -176,3 +176,46 @@ func TestAPersonWithoutALanguageGetsThatOfTheirSite(t *testing.T) {
 		}
 	}
 }
+
+func TestAMistypedSiteIsRefused(t *testing.T) {
+	c := newCompany(t, "2027-03-01T09:00:00Z")
+	c.AssertRefused(t, "/records/site", apptest.CreateBody("title", "Bern", "code", "BER"), "already has the code")
+	c.AssertRefused(t, "/records/site", apptest.CreateBody("title", "London", "code", "lon"), "capital letters")
+	const file = "automation/typo.yaml"
+	if _, err := c.Parts().Config.Edit(
+		t.Context(), file, "label: A\nwhen: [created]\nif: {site: [BRE]}\nthen: {tags: [a]}\n", "",
+	); err != nil {
+		t.Fatal(err)
+	}
+	if got := c.Publish(t); got.State != "refused" || len(got.Problems) != 1 {
+		t.Errorf("the publication is %+v", got)
+	}
+}
+
+func TestAMovedTicketPassesFromOneDefaultTeamToTheOther(t *testing.T) {
+	c := newCompany(t, "2027-03-01T09:00:00Z")
+	for team, want := range map[string]string{"LYO": "BER", "NYC": "NYC"} {
+		title := "For " + team
+		id := c.CreateIncident(t, apptest.Fields{"title": title, "team": c.teams[team]})
+		c.Settle(t)
+		apptest.Post[any](t, c.App, "/moves", apptest.Fields{"records": []string{id}, "site": "BER"})
+		waittest.For(t, "the team at the new site", func() (string, bool) {
+			arrived := c.Desk().Records().Find("incident", map[string][]string{"site": {"BER"}, "team": {c.teams[want]}})
+			return title, len(arrived) == 1 && arrived[0].Text("title") == title
+		})
+	}
+}
+
+func TestAMajorIncidentsSitesReachItsOutage(t *testing.T) {
+	c := newCompany(t, "2027-03-01T09:00:00Z")
+	major := c.Create(t, "major_incident", apptest.Fields{"title": "Line", "of_incident": c.report(t, "LYO"), "for_sites": []any{c.sites["BER"]}})
+	c.Settle(t)
+	apptest.Post[any](t, c.App, "/majors/"+major+"/updates", apptest.Fields{"text": "Down", "public": true, "heading": "Line"})
+	c.Settle(t)
+	c.Edit(t, major, apptest.Fields{"op": "add", "field": "for_sites", "value": c.sites["NYC"]})
+	c.Settle(t)
+	records := c.Desk().Records()
+	if got := records.SitesNamedBy(records.Find("outage", nil)[0]); !slices.Equal(got, []string{"BER", "NYC"}) {
+		t.Errorf("the outage affects %v", got)
+	}
+}

@@ -62,17 +62,28 @@ func locationDrafts(records *desk.RecordCache) (drafts []record.Draft, err error
 	return drafts, nil
 }
 
-// validateLocation refuses a parent that lies below the location itself, or at another site.
+// validateLocation refuses a name that the site has already, and a parent that lies below the location itself or at another site.
 func validateLocation(_ context.Context, r *site.ReadContext, edit site.EnteredValues) error {
 	const op = "branch.validateLocation"
-	parent, own := r.Cache.Get(edit.Added.Ref(identity.FieldParentLocation)), r.Cache.Get(edit.Result.ID)
-	if parent == nil || own == nil {
+	own, code := edit.Result, edit.Result.Space.Site()
+	for _, other := range r.Cache.OfKind(
+		identity.Location, r.Tables.For(identity.Location).FindByTitle(edit.Added.Text(identity.FieldTitle)),
+	) {
+		if other.ID != own.ID && other.Space.Site() == code {
+			return fault.New(fault.Invalid, op, i18n.T(
+				"branch.nameInUse", "This site already has the location “{{.name}}”. Choose another name, such as one with its building.",
+				"name", other.Text(identity.FieldTitle),
+			))
+		}
+	}
+	parent := r.Cache.Get(edit.Added.Ref(identity.FieldParentLocation))
+	if parent == nil {
 		return nil
 	}
-	if parent.Space.Site() != own.Space.Site() {
+	if parent.Space.Site() != code {
 		return fault.New(fault.Invalid, op, i18n.T("branch.parentElsewhere", "Choose a parent location at the same site."))
 	}
-	above := append(assetservice.LocationsAt(r.Cache, own.Space.Site()).Ancestors(parent), parent)
+	above := append(assetservice.LocationsAt(r.Cache, code).Ancestors(parent), parent)
 	if slices.ContainsFunc(above, func(other *record.State) bool { return other.ID == own.ID }) {
 		return fault.New(fault.Invalid, op, i18n.T("branch.parentBelow", "A location cannot lie within itself. Choose another parent."))
 	}

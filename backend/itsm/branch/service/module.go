@@ -7,8 +7,10 @@ import (
 	"errors"
 	"sync/atomic"
 
+	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/desk"
+	"holdfast/backend/desk/membership"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -45,11 +47,25 @@ func Module() desk.Module {
 // Extension returns what the branch area tells the generic views and operations.
 func Extension() site.Extension {
 	return site.Extension{Kinds: map[string]site.Presenter{
-		identity.Site: {PDF: printSheet, Validate: func(_ context.Context, _ *site.ReadContext, edit site.EnteredValues) error {
-			return branch.CheckRegion(edit.Added.Text(identity.FieldHolidayRegion))
-		}},
+		identity.Site:     {PDF: printSheet, Validate: validateSite},
 		identity.Location: {Validate: validateLocation},
 	}}
+}
+
+// validateSite refuses unknown holidays, and a code that is malformed or in use.
+func validateSite(_ context.Context, r *site.ReadContext, edit site.EnteredValues) error {
+	if code := edit.Added.Text(identity.FieldCode); code != "" {
+		if err := membership.CheckSiteCode(code); err != nil {
+			return err
+		}
+		if other := r.Cache.Site(code); other != nil && other.ID != edit.Result.ID {
+			return fault.New(fault.Invalid, "branch.validateSite", i18n.T(
+				"branch.codeInUse", "The site {{.site}} already has the code {{.code}}. Choose another code.",
+				"site", other.Text(identity.FieldTitle), "code", code,
+			))
+		}
+	}
+	return branch.CheckRegion(edit.Added.Text(identity.FieldHolidayRegion))
 }
 
 // Lists refreshes a site's open tickets when it changes, because a device may get a ticket before the business hours that apply to it.

@@ -35,6 +35,7 @@ type SiteState struct {
 	Overdue    int        `json:"overdue"`
 	Outages    []site.Ref `json:"outages" doc:"the ongoing outages that affect it"`
 	Devices    int        `json:"devices" doc:"those whose home site it is"`
+	Here       bool       `json:"here" doc:"this device is one of them"`
 	LastSync   time.Time  `json:"lastSync,omitzero" doc:"when one of them last synced, as far as this device knows"`
 }
 
@@ -95,6 +96,7 @@ func siteStates(
 		}
 		for i := range devices {
 			if device := &devices[i]; device.Site == code && device.Revoked.IsZero() {
+				view.Here = view.Here || device.ID == r.Device.String()
 				if view.Devices++; device.LastSeen != nil {
 					view.LastSync = clock.Later(view.LastSync, *device.LastSeen)
 				}

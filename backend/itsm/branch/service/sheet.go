@@ -23,6 +23,7 @@ func printSheet(ctx context.Context, r *site.ReadContext, id string, l site.Loca
 		return "", nil, err
 	}
 	code, name := state.Text(identity.FieldCode), state.Text(identity.FieldTitle)
+	l.Location = r.ZoneOfSite(code)
 	what := l.Text(i18n.T("branch.sheet", "Site sheet"))
 	letter, err := print.For(r.Services).Letterhead(what+" "+name, code, l)
 	if err != nil {

@@ -12,10 +12,12 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/desk/lineage"
 	"holdfast/backend/desk/merging"
+	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/succession"
 	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/itsm/ticket"
 )
@@ -181,11 +183,15 @@ func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID
 		}
 	}
 	slices.Sort(names)
+	records := d.RecordsFrom(r)
+	if team := teamAtNewSite(records, old); team != nil {
+		names = slices.DeleteFunc(names, func(name string) bool { return name == trait.FieldTeam })
+		mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: trait.FieldTeam, Value: record.Ref(team.ID)})
+	}
 	for _, name := range names {
 		field := old.Fields[name]
 		mutations = append(mutations, copyField(name, &field)...)
 	}
-	records := d.RecordsFrom(r)
 	mutations = append(mutations, copyReturns(records, old)...)
 	if err := cmp.Or(records.Err(), remapCompanions(r, old.Kind, mutations)); err != nil {
 		return record.Draft{}, err
@@ -285,4 +291,19 @@ func missingEntries(old, here *record.State, otherMutations []record.Mutation) [
 		}
 	}
 	return mutations
+}
+
+// teamAtNewSite returns the default team that takes over an open ticket which had none, or only that of its old site. It returns nil if
+// the team stays as it is.
+func teamAtNewSite(records *desk.RecordCache, old *record.State) *record.State {
+	from, to := records.Site(old.Space.Site()), records.Site(sitemove.MovedTo(old))
+	if from == nil || to == nil || !ticket.IsTicket(old.Kind) || old.RestrictedTo() != (record.ID{}) ||
+		desk.IsFinalPhase(workflow.Phase(records.Desk().Phase(old.Kind, old.Text(trait.FieldStatus)))) {
+		return nil
+	}
+	own, team := old.Ref(trait.FieldTeam), records.Get(to.Ref(identity.FieldDefaultTeam))
+	if team == nil || team.Archived || own != (record.ID{}) && own != from.Ref(identity.FieldDefaultTeam) {
+		return nil
+	}
+	return team
 }

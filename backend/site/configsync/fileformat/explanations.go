@@ -272,6 +272,7 @@ var slaKeys = explanations{
 	"on_change": i18n.T(
 		"fileformat.slaOnChange", "What happens to a running target when the priority or service changes. Default: retroactive.",
 	),
+	"sites": i18n.T("fileformat.slaSites", "The sites, by code or name, at which the policy replaces the default. It applies nowhere else."),
 	"new_tickets_only": i18n.T(
 		"fileformat.slaNewTicketsOnly", "Open tickets keep their targets when this policy or its calendars change. Default: false.",
 	),
@@ -493,6 +494,7 @@ var approvalsKeys = explanations{
 var formKeys = explanations{
 	"label":       labelText,
 	"description": usageText,
+	"sites":       i18n.T("fileformat.formSites", "Only for requesters at these sites, by code or name."),
 	"services":    i18n.T("fileformat.formServices", "The names of the services that offer the form, or * for all."),
 	"category":    i18n.T("fileformat.formCategory", "The key of the request's category."),
 	"subcategory": i18n.T("fileformat.formSubcategory", "The name of the request's subcategory."),
@@ -701,6 +703,7 @@ var periodKeys = explanations{
 	"zone":       zoneText,
 	"classes":    i18n.T("fileformat.periodClasses", "Only for assets of the classes with these keys."),
 	"assets":     i18n.T("fileformat.periodAssets", "Only for these assets, given by asset tag, number or name."),
+	"sites":      i18n.T("fileformat.periodSites", "Only for the assets of these sites, and for their changes that name no asset."),
 	"services":   i18n.T("fileformat.periodServices", "Only for the assets that these services run on."),
 }.with("every", frequencyKeys)
 

@@ -25,6 +25,7 @@ import classes from './sla.module.css';
 import { NextOccurrences } from './NextOccurrences';
 import { ServiceNamesInput } from './ServiceNamesInput';
 import { PeriodTimeInput } from './PeriodTimeInput';
+import { SitesInput } from './SitesInput';
 
 interface PeriodFormProps {
   value: Mapping;
@@ -124,6 +125,7 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
           set('services', names);
         }}
       />
+      <SitesInput codes={getStrings(value, 'sites')} onChange={(codes) => set('sites', codes)} />
       <NextOccurrences title={t.periods.next} spans={next} />
     </>
   );

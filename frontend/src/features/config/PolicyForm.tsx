@@ -11,12 +11,14 @@ import {
   parseTarget,
   formatTarget,
   getString,
+  getStrings,
   withValue,
 } from './formValue';
 import { CommitInput } from './CommitInput';
 import { NameInput } from './EntryInputs';
 import classes from './sla.module.css';
 import { useCalendarOptions } from './useCalendarOptions';
+import { SitesInput } from './SitesInput';
 
 const timers = [
   ['first_response', 'response'],
@@ -88,6 +90,9 @@ export function PolicyForm({ value, change, optionsPath, open }: PolicyFormProps
           }}
         />
       </div>
+      {(value['default'] !== true || 'sites' in value) && (
+        <SitesInput codes={getStrings(value, 'sites')} onChange={(codes) => set('sites', codes)} />
+      )}
       <Checkbox
         size="xs"
         label={t.sla.standard}

@@ -24,6 +24,7 @@ const summaries: Partial<Record<Topic['id'], Summary>> = {
       kindName(t, getString(value, 'kind')),
       calendar === '' ? t.sla.always : entryName(t, `calendars/${calendar}.yaml`, files),
       value['default'] === true ? t.sla.standard : '',
+      getStrings(value, 'sites').join(', '),
     ];
   },
   calendars: (_, value) => [getString(value, 'zone')],

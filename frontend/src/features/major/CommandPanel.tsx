@@ -17,6 +17,7 @@ import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { StateButtons } from '@/records/workflow/StateButtons';
 import { UpdateLog, UpdateForm } from './Updates';
+import { AffectedSites } from './AffectedSites';
 
 /** Reports whether a record's status is in the open or the paused phase. */
 const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean =>
@@ -57,7 +58,11 @@ export function CommandPanel({ record, edits }: SectionProps) {
         ))}
       </Stack>
       {(active || data.public || status.value === 'resolved') && (
-        <UpdateForm view={data} tickets={data.reports.filter(isOpen).length} />
+        <UpdateForm
+          sites={<AffectedSites record={record} edits={edits} />}
+          view={data}
+          tickets={data.reports.filter(isOpen).length}
+        />
       )}
       <Section title={t.majorIncidents.reports} hint={t.majorIncidents.resolveHint}>
         <ul className={shared.lines}>

@@ -1,6 +1,6 @@
 import { Checkbox, Group, Stack, TextInput } from '@mantine/core';
 import { IconClock } from '@tabler/icons-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { continuityApi } from '@/bridge/continuity';
 import type { MajorUpdate, MajorView, UnsentUpdate } from '@/bridge/api.gen';
 import { unescapeMarkdown } from '@/lib/literalText';
@@ -19,7 +19,7 @@ import { LiteralTextarea } from '@/ui/LiteralTextarea';
  * set up for updates. It records who else was informed, and asks for a heading if the update will put the incident on
  * the status page. Unsent text is kept as a draft. `tickets` is the number of open tickets that would get a reply.
  */
-export function UpdateForm({ view, tickets }: { view: MajorView; tickets: number }) {
+export function UpdateForm({ view, tickets, sites }: { view: MajorView; tickets: number; sites: ReactNode }) {
   const t = useText();
   const { id } = view.major;
   const text = useDraftText(`${id}/update`, '');
@@ -51,6 +51,7 @@ export function UpdateForm({ view, tickets }: { view: MajorView; tickets: number
               <Checkbox value="public" label={t.majorIncidents.public} />
             </Group>
           </Checkbox.Group>
+          {audiences.includes('public') && sites}
           {view.channels !== undefined && (
             <span className="muted">{t.majorIncidents.alsoSentThrough({ channels: view.channels.join(', ') })}</span>
           )}

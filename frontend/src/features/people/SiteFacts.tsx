@@ -47,6 +47,7 @@ export function SiteOutages({ site }: { site: SiteState }) {
 
 export function LastSync({ site }: { site: SiteState }) {
   const t = useText();
+  if (site.here) return <span className="muted">{t.sites.here}</span>;
   if (site.lastSync !== undefined) return <RelativeTime at={site.lastSync} />;
   return <span className="muted">{site.devices === 0 ? t.sites.noDevices : t.sites.syncUnknown}</span>;
 }

@@ -1,4 +1,4 @@
-import { Group } from '@mantine/core';
+import { Group, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -38,46 +38,51 @@ export function SiteHolidays({ home, field, edits }: { home: SiteHome; field: Fi
   };
   return (
     <Section title={t.term('Public holidays')}>
-      <Group gap="xs" align="flex-start">
-        <Select
-          size="xs"
-          label={t.sites.country}
-          disabled={!mayEdit}
-          value={country}
-          onChange={choose}
-          data={[{ value: '', label: t.sites.noHolidays }, ...countries]}
-        />
-        {parts.length > 1 && (
+      <Stack gap="xs">
+        {' '}
+        <Group gap="xs" align="flex-start">
           <Select
             size="xs"
-            label={t.sites.region}
+            label={t.sites.country}
             disabled={!mayEdit}
-            value={unsaved === undefined ? saved : null}
+            value={country}
             onChange={choose}
-            data={parts.map(({ code, name = t.sites.nationwide }) => ({ value: code, label: name }))}
+            data={[{ value: '', label: t.sites.noHolidays }, ...countries]}
+          />
+          {parts.length > 1 && (
+            <Select
+              size="xs"
+              label={t.sites.region}
+              disabled={!mayEdit}
+              value={unsaved === undefined ? saved : null}
+              onChange={choose}
+              data={parts.map(({ code, name = t.sites.nationwide }) => ({ value: code, label: name }))}
+            />
+          )}
+        </Group>
+        {parts.length < 2 && (
+          <p className="muted">
+            {parts.length === 1 ? t.sites.noRegions : t.sites.countryMissing}{' '}
+            <Link to="/configuration/$topic" params={{ topic: 'calendars' }}>
+              {t.sites.toCalendars}
+            </Link>
+          </p>
+        )}
+        <p className="muted">
+          {t.sites.countsIn({ calendar: t.term(home.calendar), zone: home.zone.replaceAll('_', ' ') })}
+        </p>
+        {home.closedDays.length > 0 && (
+          <Table
+            caption={t.sites.closedDays}
+            variant="plain"
+            columns={[]}
+            rows={home.closedDays.map(({ day, name }) => ({
+              key: day,
+              cells: [formatCalendarDay(day, language, { dateStyle: 'full' }), t.term(name)],
+            }))}
           />
         )}
-      </Group>
-      {parts.length < 2 && (
-        <p className="muted">
-          {parts.length === 1 ? t.sites.noRegions : t.sites.countryMissing}{' '}
-          <Link to="/config">{t.sites.toCalendars}</Link>
-        </p>
-      )}
-      <p className="muted">
-        {t.sites.countsIn({ calendar: t.term(home.calendar), zone: home.zone.replaceAll('_', ' ') })}
-      </p>
-      {home.closedDays.length > 0 && (
-        <Table
-          caption={t.sites.closedDays}
-          variant="plain"
-          columns={[]}
-          rows={home.closedDays.map(({ day, name }) => ({
-            key: day,
-            cells: [formatCalendarDay(day, language, { dateStyle: 'full' }), t.term(name)],
-          }))}
-        />
-      )}
+      </Stack>
     </Section>
   );
 }

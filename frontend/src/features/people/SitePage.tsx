@@ -15,13 +15,12 @@ import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { savePdf } from '@/records/pdf/savePdf';
 import type { RecordEdits } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
-import { setSiteFocus } from '@/state/siteFocus';
 import { Section } from '@/ui/page';
-import { ShowMore, useShowMore } from '@/ui/ShowMore';
 import { Loaded } from '@/ui/states';
 import { SiteClosing } from './SiteClosing';
 import { LastSync, SiteOutages, TicketCount, ticketViews } from './SiteFacts';
 import { SiteHolidays } from './SiteHolidays';
+import { SiteLocations } from './SiteLocations';
 import { siteQueries } from './siteQueries';
 import classes from './sites.module.css';
 
@@ -82,14 +81,12 @@ function Home({ record, home, edits }: { record: RecordView; home: SiteHome; edi
         )}
       </Lines>
       {notes !== undefined && (
-        <Section title={t.term('Access notes')}>
-          <LongText recordId={record.id} field={notes} edits={edits} placeholder={t.sites.noAccessNotes} />
-        </Section>
+        <LongText recordId={record.id} field={notes} edits={edits} placeholder={t.sites.noAccessNotes} />
       )}
       <Lines title={t.sites.lines} items={home.lines}>
         {(line) => <RecordLink record={line} />}
       </Lines>
-      <Locations home={home} />
+      {home.state.synced && <SiteLocations home={home} />}
       <Lines title={t.sites.plans} items={home.plans}>
         {(plan) => <RecordLink record={plan} />}
       </Lines>
@@ -157,34 +154,6 @@ function Lines<T>({
           <li key={index}>{children(item)}</li>
         ))}
       </ul>
-    </Section>
-  );
-}
-
-const locationsAtFirst = 15;
-
-function Locations({ home: { locations, state } }: { home: SiteHome }) {
-  const t = useText();
-  const list = useShowMore(locations, locationsAtFirst);
-  const add = (
-    <Link to="/records/$kind/new" params={{ kind: 'location' }} onClick={() => setSiteFocus(state.code)}>
-      {t.sites.addLocation}
-    </Link>
-  );
-  if (!state.synced) return null;
-  return (
-    <Section title={t.sites.locations} action={add}>
-      {locations.length === 0 && <p className="muted">{t.sites.noLocations}</p>}
-      <ul className={classes.lines}>
-        {list.shown.map(({ id, name, type, depth, assets }, index) => (
-          <li key={index} style={{ paddingInlineStart: depth * 20 }}>
-            {id === undefined ? <span>{name}</span> : <RecordLink record={{ id, kind: 'location', title: name }} />}
-            <span className="muted">{t.term(type ?? '')}</span>
-            <span className="muted">{t.sites.assetCount({ count: assets })}</span>
-          </li>
-        ))}
-      </ul>
-      <ShowMore state={list} />
     </Section>
   );
 }

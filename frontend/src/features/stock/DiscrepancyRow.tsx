@@ -6,6 +6,7 @@ import { useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
 import { PendingDot } from '@/ui/PendingDot';
 import { IconButton } from '@/ui/buttons';
+import { useSiteLabel } from '@/state/siteFocus';
 import classes from './stock.module.css';
 import type { Discrepancy } from './discrepancies';
 
@@ -75,6 +76,7 @@ export function DiscrepancyRow({ line, chosen, isReadOnly, fix, remove }: Discre
 /** Shows an asset with the details that distinguish it from others of the same name. */
 export function AssetSummary({ asset }: { asset: CountedAsset }) {
   const t = useText();
+  const siteLabel = useSiteLabel();
   const place = asset.location === '' ? t.stock.noLocation : asset.location;
   const seen = asset.by.length === 0 ? '' : t.stock.seenBy({ names: asset.by.join(', ') });
   return (
@@ -82,7 +84,9 @@ export function AssetSummary({ asset }: { asset: CountedAsset }) {
       <span>
         <RecordLink record={asset} /> {asset.pending && <PendingDot />}
       </span>
-      <span className="muted">{[asset.tag, place, asset.user, seen].filter((part) => part !== '').join(' · ')}</span>
+      <span className="muted">
+        {[asset.tag, siteLabel(asset.site ?? ''), place, asset.user, seen].filter((part) => part !== '').join(' · ')}
+      </span>
     </span>
   );
 }

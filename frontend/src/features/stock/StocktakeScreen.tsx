@@ -12,7 +12,7 @@ import { siteZone } from '@/lib/zone';
 import { bulkEdit, toastRefusals } from '@/state/bulk';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
-import { toastError } from '@/state/toasts';
+import { toast, toastError } from '@/state/toasts';
 import { Page } from '@/ui/page';
 import { FinishedNotice } from '@/records/FinishedNotice';
 import { LoadedRecord } from '@/records/LoadedRecord';
@@ -22,6 +22,8 @@ import { Camera } from '@/ui/inputs/Camera';
 import { AssetSummary, DiscrepancyRow } from './DiscrepancyRow';
 import { LastScan } from '@/entities/stock/LastScan';
 import { Form, useForm } from '@/ui/Form';
+import { post } from '@/bridge/http';
+import { useSiteLabel } from '@/state/siteFocus';
 import { NewDevice } from './NewDevice';
 import { ExportStocktake } from './ExportStocktake';
 import { ReopenStocktake } from './ReopenStocktake';
@@ -91,6 +93,17 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
       return false;
     }
   };
+  const siteName = useSiteLabel()(stocktake.site);
+  const moveHere = async (asset: string) => {
+    const { changed, reasons } = await post('/moves', { body: { records: [asset], site: stocktake.site } });
+    if (changed > 0)
+      toast({
+        tone: 'good',
+        message: t.siteTransfer.assetsMoving({ count: changed, site: siteName || stocktake.site }),
+      });
+    for (const { count, sentence } of reasons)
+      toast({ tone: 'bad', message: t.siteTransfer.assetsRefused({ count, reason: sentence }) });
+  };
   const resolve = async (line: Discrepancy) => {
     const next = discrepancies[discrepancies.indexOf(line) + 1] ?? discrepancies[discrepancies.indexOf(line) - 1];
     if (line.outcome === 'unknown') {
@@ -104,6 +117,8 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
         fixMutations(line.outcome, stocktake.place),
         `${t.stock.corrected}: ${line.asset.title}`,
       );
+    if (line.outcome === 'elsewhere' && line.asset.site !== stocktake.site)
+      await moveHere(line.asset.id).catch(toastError);
     setLast(null);
     setChosen(next?.key ?? '');
     focusScanInput();
@@ -152,7 +167,7 @@ function StocktakePage({ id, stocktake }: { id: string; stocktake: Stocktake }) 
 
   return (
     <Page
-      title={stocktake.place}
+      title={[stocktake.place, siteName].filter(Boolean).join(' · ')}
       count={t.stock.seenOf({ seen: stocktake.expected - stocktake.missing.total, total: stocktake.expected })}
       narrow
       actions={

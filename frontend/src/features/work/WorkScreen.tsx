@@ -15,6 +15,7 @@ import { TicketLines } from '@/entities/ticket/TicketLines';
 import { ShiftNotes } from '@/entities/ticket/ShiftNotes';
 import { usePrefetchedRows } from '@/records/list/usePrefetchedRows';
 import { useWarmUpScreen } from '@/state/expectedScreen';
+import { useSiteFocus } from '@/state/siteFocus';
 import { ConflictingChanges } from './ConflictingChanges';
 import { ShiftHandover } from './ShiftHandover';
 import { MyMajorIncidents } from './MyMajorIncidents';
@@ -40,7 +41,7 @@ export function WorkScreen() {
 function Sections() {
   const t = useText();
   const mine = useQuery(myTicketsQuery);
-  const unassigned = useQuery(unassignedQuery);
+  const unassigned = useQuery(unassignedQuery(useSiteFocus()));
   const likely = [...(mine.data?.rows.slice(0, maxShown) ?? []), ...(unassigned.data?.rows ?? [])];
   useWarmUpScreen(likely[0] === undefined ? undefined : `/tickets/${likely[0].id}`);
   usePrefetchedRows('incident', likely);

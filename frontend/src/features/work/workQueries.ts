@@ -8,7 +8,8 @@ import { queries } from '@/bridge/queries';
 export const maxShown = 12;
 
 export const myTicketsQuery = queries.ticketPage({ view: 'mine', sort: 'due' }, 0, 50);
-export const unassignedQuery = queries.ticketPage({ view: 'unassigned', sort: 'due' }, 0, maxShown);
+export const unassignedQuery = (site = '') =>
+  queries.ticketPage({ view: 'unassigned', sort: 'due', ...(site !== '' && { site: [site] }) }, 0, maxShown);
 
 /** The user's open tasks, or their team's unassigned ones, by due date. */
 export function openTasksQuery(view: 'mine' | 'team') {
@@ -20,7 +21,7 @@ export function openTasksQuery(view: 'mine' | 'team') {
 export async function prefetchWork(client: QueryClient): Promise<void> {
   await Promise.all([
     client.prefetchQuery(myTicketsQuery),
-    client.prefetchQuery(unassignedQuery),
+    client.prefetchQuery(unassignedQuery()),
     client.prefetchQuery(queries.kinds()),
     client.prefetchQuery(queries.me()),
     client.prefetchQuery(queries.meta()),

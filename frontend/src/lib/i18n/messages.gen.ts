@@ -1890,6 +1890,7 @@ export interface Messages {
     firstJobs: (values: { count: number }) => string;
     tripPlanned: (values: { count: number; site: string }) => string;
     siteWork: (values: { inspections: number; jobs: number }) => string;
+    saveTrip: string;
   };
   doubleWork: {
     title: string;
@@ -6272,17 +6273,20 @@ export interface Messages {
   sites: {
     addLocation: string;
     all: string;
+    announcedAt: string;
     assetCount: (values: { count: number }) => string;
     closed: string;
     closedDays: string;
     country: string;
     countryMissing: string;
     countsIn: (values: { calendar: string; zone: string }) => string;
+    here: string;
     lastSync: string;
     lines: string;
     locations: string;
     maintenance: string;
     nationwide: string;
+    newLocation: (values: { site: string }) => string;
     noAccessNotes: string;
     noDevices: string;
     noHolidays: string;
@@ -6291,6 +6295,7 @@ export interface Messages {
     noRegions: string;
     notSynced: string;
     onlyAt: (values: { sites: string }) => string;
+    onlyAtSites: string;
     outage: string;
     plans: string;
     region: string;

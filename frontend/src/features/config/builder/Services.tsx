@@ -3,10 +3,11 @@ import { Link } from '@tanstack/react-router';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { MultiSelect } from '@/ui/inputs/Select';
-import { getStrings } from '../formValue';
+import { getStrings, withValue } from '../formValue';
 import classes from './builder.module.css';
 import { type PartProps, wildcard } from './formEdits';
 import { including } from './options';
+import { SitesInput } from '../SitesInput';
 
 /** Chooses the services that offer a form, and says for each whether people can order it there. */
 export function Services({ value, change }: PartProps) {
@@ -53,6 +54,10 @@ export function Services({ value, change }: PartProps) {
               );
             })}
       </ul>
+      <SitesInput
+        codes={getStrings(value, 'sites')}
+        onChange={(codes) => change((form) => withValue(form, 'sites', codes))}
+      />
     </div>
   );
 }

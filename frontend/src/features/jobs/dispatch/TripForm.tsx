@@ -3,7 +3,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { DispatchRow, DispatchSite } from '@/bridge/api.gen';
 import { dayOf } from '@/lib/days';
-import { formatIsoDay } from '@/lib/time';
+import { formatIsoDay, fromLocalInput, toLocalInput } from '@/lib/time';
 import { numberOf } from '@/records/links';
 import { useToastWithUndo } from '@/records/useUndo';
 import { useNow } from '@/state/clock';
@@ -13,6 +13,7 @@ import { Form, useForm } from '@/ui/Form';
 import { DateInput } from '@/ui/inputs/DateInput';
 import { MinutesInput } from '@/ui/inputs/NumberInputs';
 import { Select } from '@/ui/inputs/Select';
+import { TimeInput } from '@/ui/inputs/TimeInput';
 import { formatDatedSlot, minuteMs, nextFreeStart } from './slots';
 import { boardQuery, type SavePlan } from './usePlanning';
 
@@ -45,7 +46,8 @@ export function TripForm({ site, day, rows, savePlan, close }: TripFormProps) {
   );
   const board = useQuery({ ...boardQuery({ day: date || day }), placeholderData: keepPreviousData });
   const row = board.data?.rows.find((candidate) => candidate.technician.id === technician);
-  const first = nextFreeStart(row?.jobs ?? [], date || day, now);
+  const [time, setTime] = useState('');
+  const first = fromLocalInput(`${date}T${time}`)?.getTime() ?? nextFreeStart(row?.jobs ?? [], date || day, now);
   const length = (minutes ?? 0) * minuteMs;
   const jobs = all.filter(({ id }) => chosen.includes(id));
   const timed = jobs.filter(({ kind }) => kind !== 'inspection').length;
@@ -66,7 +68,7 @@ export function TripForm({ site, day, rows, savePlan, close }: TripFormProps) {
   });
   const isComplete = technician !== null && date !== '' && length > 0 && jobs.length > 0 && !board.isPlaceholderData;
   return (
-    <Form form={form} disabled={!isComplete} submitLabel={t.dispatch.plan} onCancel={close}>
+    <Form form={form} disabled={!isComplete} submitLabel={t.dispatch.saveTrip} onCancel={close}>
       <Select
         label={t.dispatch.technician}
         description={t.dispatch.becomesAssignee}
@@ -78,6 +80,11 @@ export function TripForm({ site, day, rows, savePlan, close }: TripFormProps) {
       />
       <Group grow align="flex-start" gap="xs">
         <DateInput label={t.dispatch.date} required value={date} onChange={setDate} />
+        <TimeInput
+          label={t.dispatch.start}
+          value={time || toLocalInput(new Date(first)).slice(11)}
+          onChange={setTime}
+        />
         <MinutesInput label={t.dispatch.perJob} required value={minutes} onChange={setMinutes} />
       </Group>
       <Checkbox.Group label={t.dispatch.tripJobs} value={chosen} onChange={setChosen}>

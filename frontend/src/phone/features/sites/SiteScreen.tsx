@@ -41,7 +41,7 @@ export function SiteScreen() {
   const open = tabs.find(({ key }) => key === view) ?? queue;
   return (
     <Screen title={site.name} back="/">
-      <nav className={classes.tabs} aria-label={t.phoneJobs.sections}>
+      <nav className={classes.tabs} aria-label={site.name}>
         {tabs.map((tab) => (
           <Link
             key={tab.key}

@@ -7,9 +7,9 @@ export const feature: PhoneFeature = {
   order: 38,
   datasets: ['sites'],
   screens: {
-    '/sites': lazy(async () => ({ default: (await import('./ChoiceScreen')).ChoiceScreen })),
+    '/site-choice': lazy(async () => ({ default: (await import('./ChoiceScreen')).ChoiceScreen })),
     '/sites/:code/:view?': lazy(async () => ({ default: (await import('./SiteScreen')).SiteScreen })),
   },
-  navigation: [{ path: '/sites', label: (t) => t.phoneSites.title, icon: IconBuilding }],
+  navigation: [{ path: '/site-choice', label: (t) => t.phoneSites.title, icon: IconBuilding }],
   HomeSection: SitesSection,
 };

@@ -17,7 +17,12 @@ interface FindingsProps {
 }
 
 /** Lists a stock-take's discrepancies, loans and confirmed assets, in the desktop's order. */
-export function Findings({ stocktake: { place, rounds, unknown }, findings, markFound, undoFound }: FindingsProps) {
+export function Findings({
+  stocktake: { place, site, rounds, unknown },
+  findings,
+  markFound,
+  undoFound,
+}: FindingsProps) {
   const t = useText();
   const move = ({ id, title, location = '' }: PhoneListedAsset) =>
     void enqueue('asset-location', {
@@ -25,7 +30,7 @@ export function Findings({ stocktake: { place, rounds, unknown }, findings, mark
       label: (t) => t.stock.updateLocation,
       subject: title,
       text: place,
-      input: { from: location, to: place },
+      input: { from: location, to: place, ...(site && { site }) },
     });
   const remove = ({ code, round }: UnknownCode) =>
     void enqueue('stocktake-code', {
