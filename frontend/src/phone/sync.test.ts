@@ -153,7 +153,7 @@ test('a revoked phone deletes everything, even if its cookie cannot be deleted y
   await syncOnce(['jobs']);
   const db = await database();
   for (const name of db.objectStoreNames) expect(await db.count(name), name).toBe(0);
-  expect(stored.get()).toEqual({ actions: [], datasets: [] });
+  expect(stored.get()).toEqual({ actions: [], datasets: [], lacksSites: false });
   expect(connection.get().state).toBe('revoked');
   expect(reportWipe).toHaveBeenCalledOnce();
 });

@@ -40,8 +40,9 @@ export function WorkScreen() {
 /** The sections of My work. Those that load their data later are below or beside the tickets, so that they move no row. */
 function Sections() {
   const t = useText();
-  const mine = useQuery(myTicketsQuery);
-  const unassigned = useQuery(unassignedQuery(useSiteFocus()));
+  const site = useSiteFocus();
+  const mine = useQuery(myTicketsQuery(site));
+  const unassigned = useQuery(unassignedQuery(site));
   const likely = [...(mine.data?.rows.slice(0, maxShown) ?? []), ...(unassigned.data?.rows ?? [])];
   useWarmUpScreen(likely[0] === undefined ? undefined : `/tickets/${likely[0].id}`);
   usePrefetchedRows('incident', likely);

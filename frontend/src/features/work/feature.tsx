@@ -4,9 +4,10 @@ import { queries } from '@/bridge/queries';
 import type { Feature } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { inboxQuery } from '@/state/inbox';
+import { useSiteFocus } from '@/state/siteFocus';
 import { NavCount } from '@/ui/NavCount';
 import { waitingItems } from './inbox/items';
-import { prefetchWork } from './workQueries';
+import { atSite, prefetchWork } from './workQueries';
 import { WorkScreen } from './WorkScreen';
 
 const { InboxScreen } = lazyComponents(() => import('./components'), { core: true });
@@ -39,7 +40,7 @@ export const work: Feature = {
 };
 
 function MyWorkCount() {
-  return <NavCount count={useQuery(queries.ticketCount({ view: 'mine' })).data} />;
+  return <NavCount count={useQuery(queries.ticketCount({ view: 'mine', ...atSite(useSiteFocus()) })).data} />;
 }
 
 function InboxCount() {

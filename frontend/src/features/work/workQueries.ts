@@ -7,9 +7,12 @@ import { queries } from '@/bridge/queries';
 /** The most rows that a section of My work shows, apart from the user's own tickets. */
 export const maxShown = 12;
 
-export const myTicketsQuery = queries.ticketPage({ view: 'mine', sort: 'due' }, 0, 50);
+/** Narrows a list to the site with a code, or to none for ''. */
+export const atSite = (code: string) => (code === '' ? {} : { site: [code] });
+
+export const myTicketsQuery = (site = '') => queries.ticketPage({ view: 'mine', sort: 'due', ...atSite(site) }, 0, 50);
 export const unassignedQuery = (site = '') =>
-  queries.ticketPage({ view: 'unassigned', sort: 'due', ...(site !== '' && { site: [site] }) }, 0, maxShown);
+  queries.ticketPage({ view: 'unassigned', sort: 'due', ...atSite(site) }, 0, maxShown);
 
 /** The user's open tasks, or their team's unassigned ones, by due date. */
 export function openTasksQuery(view: 'mine' | 'team') {
@@ -20,7 +23,7 @@ export function openTasksQuery(view: 'mine' | 'team') {
 /** Loads the ticket lists of My work with the sections and banners above them, in one batch. Errors are left to the sections. */
 export async function prefetchWork(client: QueryClient): Promise<void> {
   await Promise.all([
-    client.prefetchQuery(myTicketsQuery),
+    client.prefetchQuery(myTicketsQuery()),
     client.prefetchQuery(unassignedQuery()),
     client.prefetchQuery(queries.kinds()),
     client.prefetchQuery(queries.me()),
@@ -42,7 +45,7 @@ const waitMaxMs = 1000;
 /** Reports whether My work can be drawn in one piece, so that no section arrives above a ticket that the user is about to click. */
 export function useIsWorkLoaded(): boolean {
   const client = useQueryClient();
-  const [isLoaded, setLoaded] = useState(() => client.getQueryData(myTicketsQuery.queryKey) !== undefined);
+  const [isLoaded, setLoaded] = useState(() => client.getQueryData(myTicketsQuery().queryKey) !== undefined);
   useEffect(() => {
     if (isLoaded) return undefined;
     const show = () => {
