@@ -1,6 +1,7 @@
 // Each of about a hundred rows has two selects, which only the native element renders quickly enough.
 // oxlint-disable-next-line no-restricted-imports
 import { Button, Group, NativeSelect } from '@mantine/core';
+import { useState } from 'react';
 import { fieldLabel } from '@/lib/i18n';
 import { FieldConflict } from '@/records/fields/ConflictCard';
 import { DraftHint } from '@/records/fields/DraftHint';
@@ -49,6 +50,9 @@ export function SoaText({ editing, name, number, placeholder }: InputProps) {
   const t = useText();
   const field = editing.field(name);
   const edit = useFieldEdit(editing.recordId, field, editing.edits, { resumesDraft: field.readOnly !== true });
+  // Only a resumed draft needs a Save button, because the user may never enter and leave its input.
+  const [isResumed, setResumed] = useState(edit.hasDraft);
+  if (isResumed && !edit.hasDraft) setResumed(false);
   const label = fieldLabel(t, field.label);
   return (
     <div>
@@ -68,7 +72,7 @@ export function SoaText({ editing, name, number, placeholder }: InputProps) {
           if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) void edit.commit();
         }}
       />
-      {edit.hasDraft && edit.editing !== null && (
+      {isResumed && edit.editing !== null && (
         <Group gap="xs" mt={4}>
           <Button size="compact-xs" onClick={() => void edit.commit()}>
             {t.common.save}

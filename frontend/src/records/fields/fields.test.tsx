@@ -1,9 +1,10 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { keys } from '@/bridge/keys';
 import { newQueryClient } from '@/bridge/queryClient';
 import type { FieldView } from '@/bridge/api.gen';
+import { createStore, useStore } from '@/lib/store';
 import { readDraft } from '@/state/drafts';
 import { useRecordEdits } from '@/state/edits';
 import { makeField, meta, mia, errorResponse, mockApi, makeRecord, renderWithProviders } from '@test/world';
@@ -56,6 +57,25 @@ describe('a property', () => {
       changes: [{ op: 'set', field: 'location', value: 'Floor 3', seen: ['e1'] }],
     });
     expect(readDraft('r1/location')).toBeUndefined();
+  });
+
+  it('mentions no draft after a save that moved it to another part of the page', async () => {
+    const section = createStore('more');
+    const save = () => {
+      act(() => {
+        section.set('details');
+      });
+      return makeRecord([location]);
+    };
+    mockApi(responses({ 'POST /records/r1/changes': save }));
+    const Moving = () => <Location key={useStore(section)} with={location} />;
+    await renderWithProviders(<Moving />);
+    await userEvent.click(screen.getByRole('button', { name: /^Edit: Location / }));
+    await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' east{Enter}');
+    await waitFor(() => {
+      expect(readDraft('r1/location')).toBeUndefined();
+    });
+    expect(screen.queryByText('Draft saved on this device')).toBeNull();
   });
 
   it('warns instead of calling a draft saved on a full disk', async () => {

@@ -1,8 +1,9 @@
-import { useState } from 'react';
+import { useState, useSyncExternalStore } from 'react';
 import type { FieldValue, FieldView } from '@/bridge/api.gen';
 import type { Mutation, Seen } from '@/bridge/types';
 import { isErased } from '@/lib/erased';
 import { hasKeys } from '@/lib/hasKeys';
+import { createStore } from '@/lib/store';
 import type { Baseline } from '@/state/mutations';
 import { dropDraft, readDraft, writeDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
@@ -30,6 +31,10 @@ function editingFromDraft(key: string): Editing | null {
     ? { value: draft.value, display: undefined, before: { value: draft.before, seen: draft.seen } }
     : null;
 }
+
+/** The keys of the drafts that are being saved. They are shared, because saving can move a field to another part of its page. */
+const beingSaved = createStore<ReadonlySet<string>>(new Set());
+const onSavingChange = (listener: () => void) => beingSaved.subscribe(listener);
 
 interface FieldEditOptions {
   /** starts by editing the draft if there is one, for an input that is always shown */
@@ -68,7 +73,10 @@ export function useFieldEdit(
   const key = `${recordId}/${field.name}`;
   const [editing, setEditing] = useState(() => (resumesDraft ? editingFromDraft(key) : null));
   const [error, setError] = useState<string>();
-  const [hasDraft, setHasDraft] = useState(() => isFieldDraft(readDraft(key)));
+  const hasDraft = useSyncExternalStore(
+    onSavingChange,
+    () => !beingSaved.get().has(key) && isFieldDraft(readDraft(key)),
+  );
 
   const open = (draft: Editing | null) => {
     setError(undefined);
@@ -88,7 +96,6 @@ export function useFieldEdit(
   };
   const discard = () => {
     dropDraft(key);
-    setHasDraft(false);
     setEditing(null);
   };
   const change = (value: FieldValue, display?: string) => {
@@ -105,22 +112,20 @@ export function useFieldEdit(
     const shown = value === undefined ? editing.display : display;
     setEditing(null);
     setError(undefined);
-    if (
-      await edits.setField(field, editing.before, next, {
-        display: shown,
-        ...(related && { related }),
-        ...(showsError && { onInvalid: setError }),
-      })
-    ) {
-      dropDraft(key);
-      setHasDraft(false);
-      return;
+    beingSaved.set((keys) => new Set(keys).add(key));
+    const isSaved = await edits.setField(field, editing.before, next, {
+      display: shown,
+      ...(related && { related }),
+      ...(showsError && { onInvalid: setError }),
+    });
+    if (isSaved) dropDraft(key);
+    else {
+      writeDraft(key, { value: next, before: editing.before.value, seen: editing.before.seen } satisfies FieldDraft);
+      setEditing({ ...editing, value: next, display: shown });
     }
-    writeDraft(key, { value: next, before: editing.before.value, seen: editing.before.seen } satisfies FieldDraft);
-    setEditing({ ...editing, value: next, display: shown });
+    beingSaved.set((keys) => new Set([...keys].filter((other) => other !== key)));
   };
   const leave = () => {
-    setHasDraft(isFieldDraft(readDraft(key)));
     setEditing(null);
   };
   return { editing, error, begin, beginFromSaved, change, commit, leave, discard, hasDraft, draftKey: key };
