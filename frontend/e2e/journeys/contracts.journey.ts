@@ -54,7 +54,8 @@ journey(
     await without.getByRole('link').click();
     await page.getByRole('button', { name: 'Remove Fenwick Office' }).click();
     await expect(page.getByRole('list', { name: 'Installed software' }).getByRole('listitem')).toHaveCount(1);
-    await expect(page.getByRole('region', { name: 'Book value' }).first()).toContainText('depreciated over 36 months');
+    await page.getByRole('tab', { name: 'Book value' }).click();
+    await expect(page.getByRole('tabpanel', { name: 'Book value' })).toContainText('depreciated over 36 months');
     await page.getByRole('link', { name: 'Open: Brightline Systems' }).click();
     await expect(page.getByRole('list', { name: 'Contracts' })).toContainText('Printer maintenance');
     await open(page, '/licences');

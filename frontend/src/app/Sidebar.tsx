@@ -1,4 +1,10 @@
-import { IconLayoutSidebarLeftCollapse, IconLayoutSidebarLeftExpand, IconPin } from '@tabler/icons-react';
+import { useDisclosure } from '@mantine/hooks';
+import {
+  IconAdjustmentsHorizontal,
+  IconLayoutSidebarLeftCollapse,
+  IconLayoutSidebarLeftExpand,
+  IconPin,
+} from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useRouterState } from '@tanstack/react-router';
 import { useMemo } from 'react';
@@ -9,12 +15,15 @@ import { useAllKinds } from '@/records/kinds';
 import { useText } from '@/state/language';
 import { usePinnedViews } from '@/state/pinnedViews';
 import { useSavedViews } from '@/state/savedViews';
+import { useSidebarChoices } from '@/state/sidebarChoices';
+import { Dialog } from '@/ui/Dialog';
 import { IconButton } from '@/ui/buttons';
 import { useMeta } from '@/state/metadata';
 import { navEntries, queues } from './features';
 import classes from './frame.module.css';
 import { NavItem } from './NavItem';
-import { findCurrentEntry, groupOf, type SidebarEntry } from './sidebarEntries';
+import { SidebarEditor } from './SidebarEditor';
+import { addressOf, findCurrentEntry, groupOf, type SidebarEntry } from './sidebarEntries';
 import { collapsibleGroups, SidebarGroup } from './SidebarGroup';
 
 /** Returns all entries of the sidebar: the queues, the features' screens, the pinned views that still exist, and the other record kinds. */
@@ -34,7 +43,14 @@ function useSidebarEntries(): SidebarEntry[] {
   );
   const hasSeveralSites = (useMeta()?.sites.length ?? 0) > 1;
   const screens = navEntries.filter(({ needsSeveralSites }) => hasSeveralSites || !needsSeveralSites);
-  return [...queues, ...screens, ...pinned, ...otherKinds];
+  const isOnTop = ({ group }: SidebarEntry) => group === 'top';
+  return [
+    ...screens.filter(isOnTop),
+    ...queues,
+    ...screens.filter((entry) => !isOnTop(entry)),
+    ...pinned,
+    ...otherKinds,
+  ];
 }
 
 /** The main navigation, in groups. `collapsed` shows only icons. Without `toggle` it has no collapse button. */
@@ -42,6 +58,9 @@ export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (()
   const t = useText();
   const may = useQuery(queries.me()).data?.may ?? {};
   const entries = useSidebarEntries();
+  const [choices] = useSidebarChoices();
+  const [isEditing, editor] = useDisclosure();
+  const placeOf = (entry: SidebarEntry) => groupOf(entry, may, choices[addressOf(entry)]);
   // Selecting the position keeps the sidebar from rendering again while the user stays within one entry.
   const currentAt = useRouterState({
     select: ({ location }) => {
@@ -52,9 +71,9 @@ export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (()
   const current = entries[currentAt];
   const itemsOf = (group: NavGroup) =>
     entries
-      .filter((entry) => groupOf(entry, may) === group)
+      .filter((entry) => placeOf(entry) === group)
       .map((entry) => (
-        <li key={entry.to + JSON.stringify(entry.search)}>
+        <li key={addressOf(entry)}>
           <NavItem entry={entry} collapsed={collapsed} active={entry === current} />
         </li>
       ));
@@ -72,21 +91,25 @@ export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (()
             key={group}
             group={group}
             iconsOnly={collapsed}
-            containsCurrent={current !== undefined && groupOf(current, may) === group}
+            containsCurrent={current !== undefined && placeOf(current) === group}
             items={itemsOf(group)}
           />
         ))}
       </div>
       <ul className={classes.lower}>{itemsOf('bottom')}</ul>
-      {toggle !== undefined && (
-        <IconButton
-          className={classes.fold ?? ''}
-          onClick={toggle}
-          aria-label={collapsed ? t.frame.expand : t.frame.collapse}
-        >
-          <ToggleIcon size={18} stroke={1.5} />
+      <div className={classes.tools}>
+        {toggle !== undefined && (
+          <IconButton onClick={toggle} aria-label={collapsed ? t.frame.expand : t.frame.collapse}>
+            <ToggleIcon size={18} stroke={1.5} />
+          </IconButton>
+        )}
+        <IconButton onClick={editor.open} aria-label={t.frame.customise} title={t.frame.customise}>
+          <IconAdjustmentsHorizontal size={18} stroke={1.5} />
         </IconButton>
-      )}
+      </div>
+      <Dialog opened={isEditing} onClose={editor.close} title={t.frame.customise} size="sm">
+        <SidebarEditor entries={entries.filter(({ view }) => view === undefined)} may={may} />
+      </Dialog>
     </nav>
   );
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { navEntries, queues } from './features';
-import { findCurrentEntry, groupOf } from './sidebarEntries';
+import { addressOf, findCurrentEntry, groupOf } from './sidebarEntries';
 
 it.each([
   [{ 'config.publish': true }, 'administration'],
@@ -24,4 +24,26 @@ it.each([
   ['/supplies', '/stock'],
 ])('keeps the parent of %s marked', (path, parent) => {
   expect(findCurrentEntry(navEntries, path, {})?.to).toBe(parent);
+});
+
+it('shows the daily screens outside the groups', () => {
+  const onTop = navEntries.filter((entry) => groupOf(entry, {}) === 'top').map(addressOf);
+  expect(onTop).toEqual(['/my-work', '/inbox', '/jobs', '/tickets', '/assets', '/knowledge', '/continuity']);
+});
+
+it.each([
+  ['/stock', { pinned: true }, 'top'],
+  ['/stock', { pinned: false }, 'assets'],
+  ['/stock', { pinned: true, hidden: true }, undefined],
+  ['/assets', { pinned: false }, 'more'],
+  ['/assets', { hidden: false }, 'top'],
+  ['/configuration', { pinned: true }, 'top'],
+])('lists %s with the choice %o under %s', (address, choice, group) => {
+  const entries = navEntries.filter((entry) => addressOf(entry) === address);
+  expect(entries.map((entry) => groupOf(entry, { 'config.publish': false }, choice))).toEqual([group]);
+});
+
+it('tells every entry apart by its address', () => {
+  const addresses = [...queues, ...navEntries].map(addressOf);
+  expect([...new Set(addresses)]).toEqual(addresses);
 });

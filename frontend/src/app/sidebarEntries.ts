@@ -1,15 +1,30 @@
 import type { SearchParams } from '@/lib/search';
 import type { NavEntry, NavGroup } from '@/records/feature';
 import type { SavedView } from '@/state/savedViews';
+import type { SidebarChoice } from '@/state/sidebarChoices';
 
 export interface SidebarEntry extends NavEntry {
   /** the saved view that the entry opens, if it is a pinned one */
   view?: SavedView;
 }
 
-/** Returns the sidebar group of an entry for a user with the permissions in `may`. A permission that is not known yet counts as granted. */
-export function groupOf({ group = 'more', usedWith }: NavEntry, may: Readonly<Record<string, boolean>>): NavGroup {
-  return usedWith?.every((permission) => may[permission] === false) === true ? 'more' : group;
+/** Returns the address that an entry opens, which identifies it. */
+export const addressOf = ({ to, search }: NavEntry): string =>
+  search === undefined ? to : `${to}?${new URLSearchParams(search).toString()}`;
+
+/**
+ * Returns the sidebar group of an entry for a user with the permissions in `may`, or undefined if the user has hidden it. A permission that
+ * is not known yet counts as granted.
+ */
+export function groupOf(
+  { group = 'more', usedWith }: NavEntry,
+  may: Readonly<Record<string, boolean>>,
+  { pinned, hidden }: SidebarChoice = {},
+): NavGroup | undefined {
+  if (hidden === true) return undefined;
+  if (pinned === true) return 'top';
+  const isUnused = usedWith?.every((permission) => may[permission] === false) === true;
+  return isUnused || (pinned === false && group === 'top') ? 'more' : group;
 }
 
 /** Returns the first entry that the current address belongs to. A queue or a pinned view takes precedence over its list. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   formatClockTime,
   formatDateTime,
+  formatDeadline,
   addMonths,
   parseInstant,
   relativeDay,
@@ -107,4 +108,17 @@ it('counts days by the calendar', () => {
     'tomorrow',
     'in 2 days',
   ]);
+});
+
+it.each([
+  [-10, '1 min overdue'],
+  [-59 * 60, '59 min overdue'],
+  [-6.9 * 3600, '6 h overdue'],
+  [-47 * 3600, '47 h overdue'],
+  [-30 * 86_400, '30 days overdue'],
+  [38 * 60, 'in 38 min.'],
+  [6 * 86_400 - 2.5 * 3600, 'Mon 9:30 AM'],
+  [7 * 86_400 - 3600, '03/17/2026'],
+])('formats a deadline %i seconds from now as "%s"', (seconds, words) => {
+  expect(formatDeadline(textsIn('en'), plus(seconds), now, 'en').replaceAll(/\s/g, ' ')).toBe(words);
 });

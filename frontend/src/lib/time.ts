@@ -12,6 +12,9 @@ const absoluteAfterSeconds = 604_800;
 
 const daySeconds = 86_400;
 
+/** A deadline up to this far ahead is counted down, because the time that is left matters more than the day. */
+const countdownSeconds = 10 * 3600;
+
 /** Such as 28/12/2026. The short date style would abbreviate the year in some locales. */
 export const numericDate = { day: '2-digit', month: '2-digit', year: 'numeric' } as const;
 
@@ -67,11 +70,28 @@ export function relativeTime(at: Date, now: Date, language: Language, timed = fa
   // Browsers abbreviate days ungrammatically in some languages, so only hours and minutes use the short style.
   if (Math.abs(seconds) >= daySeconds) return relativeFormat(language, 'long').format(daysBetween(now, at), 'day');
   // Rounding down to whole hours would hide up to half of the time that is left.
-  if (seconds >= 3600 && seconds < 10 * 3600) return format.format(Math.trunc(seconds / 360) / 10, 'hour');
+  if (seconds >= 3600 && seconds < countdownSeconds) return format.format(Math.trunc(seconds / 360) / 10, 'hour');
   for (const [unit, size] of units) {
     if (Math.abs(seconds) >= size) return format.format(Math.trunc(seconds / size), unit);
   }
   return format.format(Math.sign(seconds), 'minute');
+}
+
+/** Formats a deadline as "6 h overdue", "in 2 hr" or "Mon 09:30", and as a date if it is a week or more ahead. */
+export function formatDeadline(t: Catalogue, at: Date, now: Date, language: Language): string {
+  const seconds = (at.getTime() - now.getTime()) / 1000;
+  if (seconds < 0) return t.durations.overdue({ duration: roughDuration(t, -seconds) });
+  if (seconds < countdownSeconds) return relativeTime(at, now, language);
+  // A weekday would be ambiguous from the seventh day on.
+  const format = daysBetween(now, at) < 7 ? ({ weekday: 'short', ...timeOfDay(language) } as const) : numericDate;
+  return siteFormat(language, format).format(at);
+}
+
+/** Formats a duration in its largest unit, rounded down; hours are used for the first two days. */
+function roughDuration(t: Catalogue, seconds: number): string {
+  if (seconds >= 2 * daySeconds) return t.durations.days({ count: Math.floor(seconds / daySeconds) });
+  if (seconds >= 3600) return t.durations.short.hours({ hours: Math.floor(seconds / 3600) });
+  return t.durations.short.minutes({ minutes: Math.max(1, Math.floor(seconds / 60)) });
 }
 
 /** Formats a date and time in the site's zone. Midnight means that no time was entered, so only the date is shown. */

@@ -154,6 +154,8 @@ export interface KindConfig {
   body?: { show: ComponentType<SectionProps>; fields: readonly string[] };
   /** sections between the long texts and the conversation */
   sections?: readonly ComponentType<SectionProps>[];
+  /** further tabs beside the notes and the history */
+  tabs?: readonly { name: string; label: Message; show: ComponentType<SectionProps> }[];
   /** the fields that the sections display, which are omitted from the rest of the page and from forms */
   sectionFields?: readonly string[];
   /** lists the kind under More in the sidebar, because it has no entry of its own */

@@ -2,7 +2,7 @@ import {
   IconAlertTriangleFilled,
   IconArchive,
   IconArrowDown,
-  IconArrowDownDashed,
+  IconArrowBarToDown,
   IconArrowMerge,
   IconArrowRight,
   IconArrowUp,
@@ -134,7 +134,7 @@ const priorityStyles: [RegExp, Tone, Icon][] = [
   [/^(p?2|high)/i, 'risk', IconArrowUp],
   [/^(p?3|medium|moderate|normal)/i, 'busy', IconEqual],
   [/^(p?4|low)/i, 'idle', IconArrowDown],
-  [/^(p?5|very_low|planning|lowest)/i, 'idle', IconArrowDownDashed],
+  [/^(p?5|very_low|planning|lowest)/i, 'idle', IconArrowBarToDown],
 ];
 
 /** Shows a priority with the colour and icon that its key suggests. An unrecognised key is neutral. */

@@ -6,26 +6,22 @@ import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { type MetricSummaryItem, MetricSummary } from '@/entities/reports/MetricSummary';
 import { Table } from '@/ui/Table';
-import { Section } from '@/ui/page';
 
 /**
  * Shows an asset's book value and its depreciation per fiscal year, or else names the fields that are missing for the
- * calculation. Renders nothing for an asset without a price.
+ * calculation.
  */
 export function BookValue({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const labelByName = useFieldLabelByName();
   const { data } = useQuery(queries.assetValue(record.id));
-  if (data === undefined || data.price === 0) return null;
+  if (data === undefined) return null;
   const c = t.contracts;
   const amount = (cents: number) => formatAmount(cents, language, data.currency);
-  if (data.lacking.length > 0)
-    return (
-      <Section title={c.bookValue}>
-        <p className="muted">{c.bookValueMissing({ fields: data.lacking.map(labelByName).join(', ') })}</p>
-      </Section>
-    );
+  const lacking = new Set(data.price === 0 ? ['price', ...data.lacking] : data.lacking);
+  if (lacking.size > 0)
+    return <p className="muted">{c.bookValueMissing({ fields: [...lacking].map(labelByName).join(', ') })}</p>;
   const metrics: MetricSummaryItem[] = [
     { label: data.left === undefined ? c.currentBookValue : c.valueAtDisposal, value: amount(data.value) },
     { label: c.price, value: amount(data.price), hint: c.depreciatedOver({ months: data.months }) },
@@ -34,7 +30,7 @@ export function BookValue({ record }: SectionProps) {
   if (data.gain !== undefined && data.gain !== 0)
     metrics.push({ label: data.gain > 0 ? c.gain : c.loss, value: amount(Math.abs(data.gain)), bad: data.gain < 0 });
   return (
-    <Section title={c.bookValue}>
+    <>
       <MetricSummary metrics={metrics} />
       <Table
         scrollable
@@ -55,6 +51,6 @@ export function BookValue({ record }: SectionProps) {
           ],
         }))}
       />
-    </Section>
+    </>
   );
 }

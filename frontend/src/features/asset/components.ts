@@ -2,7 +2,7 @@ export { AssetChanges } from './AssetChanges';
 export { AssetMaintenance } from './AssetMaintenance';
 export { AssetTickets } from './AssetTickets';
 export { AssetMoves, MoveAssetButton, MoveAssetsButton } from './AssetMoves';
-export { Assignment } from './Assignment';
+export { AssetSummary } from './AssetSummary';
 export { BookValue } from './BookValue';
 export { BookValuesLink, BookValuesScreen } from './BookValuesScreen';
 export { DataQualityScreen, DataQualityLink } from './DataQuality';

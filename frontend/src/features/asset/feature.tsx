@@ -2,13 +2,14 @@ import { IconDevices } from '@tabler/icons-react';
 import { standardKind, type BulkActionProps, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
+import { summaryFields } from './summaryFields';
 
 const {
   AssetChanges,
   AssetMaintenance,
   AssetMoves,
+  AssetSummary,
   AssetTickets,
-  Assignment,
   BookValue,
   BookValuesLink,
   BookValuesScreen,
@@ -30,7 +31,10 @@ const assets: KindConfig = {
   bulkActions: AssetBulkActions,
   pageActions: MoveAssetButton,
   topSections: [AssetMoves],
-  sections: [Assignment, AssetMaintenance, AssetTickets, AssetChanges, Inventory, BookValue, InstalledSoftware],
+  body: { show: AssetSummary, fields: summaryFields },
+  alwaysShownFields: ['class', 'asset_tag', 'serial'],
+  sections: [AssetTickets, AssetMaintenance, AssetChanges, Inventory, InstalledSoftware],
+  tabs: [{ name: 'value', label: (t) => t.contracts.bookValue, show: BookValue }],
   sectionFields: ['software', 'meter_reading'],
   imported: true,
 };
@@ -43,7 +47,7 @@ export const asset: Feature = {
       label: (t) => t.navigation.assets,
       synonyms: (t) => t.synonyms.screens.assets,
       icon: IconDevices,
-      group: 'assets',
+      group: 'top',
       usedWith: ['asset.edit'],
       key: 'a',
     },

@@ -35,7 +35,7 @@ export const continuity: Feature = {
       label: (t) => t.navigation.continuity,
       synonyms: (t) => t.synonyms.screens.continuity,
       icon: IconLifebuoy,
-      group: 'operations',
+      group: 'top',
       key: 'n',
     },
   ],

@@ -26,7 +26,7 @@ export const knowledge: Feature = {
       label: knowledgeLabel,
       synonyms: (t) => t.synonyms.screens.knowledge,
       icon: IconBook2,
-      group: 'serviceDesk',
+      group: 'top',
       key: 'k',
     },
   ],

@@ -23,7 +23,6 @@ import { RequesterDevices } from './RequesterDevices';
 import { SlaTimers } from './SlaTimers';
 import { Attachments } from '@/records/attachments/Attachments';
 import layout from '@/records/page/RecordPage.module.css';
-import { Tasks } from '@/records/page/Tasks';
 import { Links } from '@/records/page/Links';
 import { CategoryProperty } from '@/records/restriction/CategoryProperty';
 import { isShownAsRestriction } from '@/records/restriction/restriction';
@@ -88,7 +87,7 @@ interface PropertiesProps {
 
 /**
  * The ticket's sidebar for viewing and editing its status, priority, SLA timers, people and remaining fields, with
- * empty extra fields hidden until requested. It also shows the requester's card and devices, affected services, tasks, files and links.
+ * empty extra fields hidden until requested. It also shows the requester's card and devices, affected services, files and links.
  * `statusOpen` says whether the status menu is open, and a change of `assignSignal` opens the assignee's editor.
  */
 export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSignal }: PropertiesProps) {
@@ -134,6 +133,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
               edits={edits}
               open={statusOpen}
               setOpen={setStatusOpen}
+              offersResolving
             />
           )}
           {status?.pending === true && <PendingDot />}
@@ -169,6 +169,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <div className={classes.group}>
         {pick(['caller']).map(property)}
         {requester !== '' && <RequesterCard person={requester} />}
+        <RequesterDevices ticket={ticket} mayEdit={mayChange} />
       </div>
       <div className={classes.group}>
         {pick(peopleFields).map(property)}
@@ -186,14 +187,12 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
         {others.length > filled.length && <MoreFieldsButton expanded={showEmptyFields} onChange={setShowEmptyFields} />}
       </div>
       <div className={layout.related}>
-        <Tasks record={ticket} merged={(ticket.merged ?? []).map((source) => source.id)} mayEdit={mayChange} />
         <Links record={ticket} mayEdit={mayChange || (mayEdit && isCopy(ticket))} />
         <Attachments id={ticket.id} readOnly={isCopy(ticket)} />
         <TimeSpent record={ticket} mayEdit={mayChange} />
       </div>
       <AffectedServices ticket={ticket} mayEdit={mayChange} />
       {requester !== '' && <RequesterTickets ticket={ticket} person={requester} />}
-      <RequesterDevices ticket={ticket} mayEdit={mayChange} />
     </aside>
   );
 }

@@ -6,10 +6,10 @@ import { queries } from '@/bridge/queries';
 import { isTaskFinished } from '@/records/page/Tasks';
 import { useText } from '@/state/language';
 
-/** The element ids of the sidebar's sections. */
+/** The element ids of the page's sections. */
 const sectionIds = { tasks: 'record-tasks', attachments: 'record-attachments' };
 
-/** Buttons that count a ticket's open tasks and its attachments, and scroll the sidebar to them. A count of zero has no button. */
+/** Buttons that count a ticket's open tasks and its attachments, and scroll to them. A count of zero has no button. */
 export function SectionLinks({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const merged = (ticket.merged ?? []).map((source) => source.id);

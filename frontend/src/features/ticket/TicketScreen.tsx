@@ -24,6 +24,7 @@ import { RecordPager } from '@/records/page/RecordPager';
 import { EditsSinceDecision } from '@/records/approval/EditsSinceDecision';
 import { ParkedCard } from '@/records/fields/ParkedCard';
 import { TitleField } from '@/records/fields/TitleField';
+import { Tasks } from '@/records/page/Tasks';
 import { History } from '@/records/page/History';
 import { numberOf, RecordLink } from '@/records/links';
 import { IncompleteNotice } from '@/records/IncompleteNotice';
@@ -321,6 +322,11 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 />
               )}
               <FulfilmentGuide ticket={ticket} />
+              <Tasks
+                record={ticket}
+                merged={(ticket.merged ?? []).map((source) => source.id)}
+                mayEdit={mayEdit && !isWorkedOnElsewhere(ticket)}
+              />
               <EditsSinceDecision changed={ticket.sinceDecided ?? []} />
               {ticket.kind === 'incident' && <Alerts id={ticket.id} />}
               {ticket.kind === 'request' && <LeaverCredentials about={ticket.id} />}

@@ -50,7 +50,7 @@ export const tickets: Feature = {
       label: ticketsLabel,
       synonyms: (t) => t.synonyms.screens.tickets,
       icon: IconTicket,
-      group: 'serviceDesk',
+      group: 'top',
       key: 't',
     },
     {
@@ -58,7 +58,6 @@ export const tickets: Feature = {
       label: requestsLabel,
       synonyms: (t) => t.synonyms.screens.requests,
       icon: IconShoppingBag,
-      group: 'serviceDesk',
       key: 'r',
     },
   ],

@@ -1963,6 +1963,8 @@ export interface Messages {
       after: string;
     };
     justNow: string;
+    days: (values: { count: number }) => string;
+    overdue: (values: { duration: string }) => string;
   };
   editors: {
     errors: string;
@@ -2586,6 +2588,10 @@ export interface Messages {
       nobody: string;
       workOffline: string;
     };
+    customise: string;
+    customiseHint: string;
+    pinEntry: (values: { name: string }) => string;
+    resetSidebar: string;
   };
   governance: {
     exceptionListHelp: string;

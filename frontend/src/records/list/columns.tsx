@@ -4,7 +4,7 @@ import type { FieldMeta, KindDetail, RecordRow } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, type Language, tagLabel } from '@/lib/i18n';
 import { isMinutesField, withoutMinutesUnit } from '@/lib/minutes';
 import { textWidth } from '@/lib/textWidth';
-import { dueSoonMs, parseInstant, relativeTime } from '@/lib/time';
+import { dueSoonMs, formatDateTime, formatDeadline, parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
@@ -70,7 +70,7 @@ const titleRoomyWidth = 420;
 const statusMaxWidth = 210;
 
 /** These columns are never truncated, because a partial value is useless. */
-const untruncatedColumns = ['number', 'phone', 'start', 'end', 'changedAt', 'createdAt'];
+const untruncatedColumns = ['number', 'phone', 'start', 'end', 'due', 'changedAt', 'createdAt'];
 
 const sum = (widths: readonly number[]): number => widths.reduce((all, width) => all + width, 0);
 
@@ -130,6 +130,7 @@ export function computeGridLayout(
 /** Shows a due date, highlighted if it has passed or is near. */
 export function DueDate({ at }: { at: string | null }) {
   const t = useText();
+  const language = useLanguage();
   const now = useNow();
   const instant = parseInstant(at);
   if (instant === null) return <span className="faint">{t.common.unset}</span>;
@@ -137,8 +138,10 @@ export function DueDate({ at }: { at: string | null }) {
   const tone = left < 0 ? classes.bad : left < dueSoonMs ? classes.risk : undefined;
   return (
     <span className={`${classes.due ?? ''} ${tone ?? ''}`}>
-      {left < 0 && <IconAlertTriangle size={14} stroke={1.5} aria-label={t.tickets.overdue} />}
-      <RelativeTime at={at} />
+      {left < 0 && <IconAlertTriangle size={14} stroke={1.5} aria-hidden />}
+      <time className="num" dateTime={instant.toISOString()} title={formatDateTime(instant, language)}>
+        {formatDeadline(t, instant, now, language)}
+      </time>
     </span>
   );
 }
@@ -352,7 +355,7 @@ function builtInColumns(t: Catalogue, language: Language): Record<string, Record
     {
       id: 'due',
       label: t.tickets.due,
-      cellText: (r) => time(r.due),
+      cellText: (r) => (r.due === null ? '' : formatDeadline(t, new Date(r.due), new Date(), language)),
       extraWidth: iconWidth,
       shown: true,
       cell: (r) => <DueDate at={r.due} />,

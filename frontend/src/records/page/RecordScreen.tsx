@@ -211,6 +211,11 @@ function LoadedRecordScreen({
                 <Tabs.List mb="sm">
                   <Tabs.Tab value="conversation">{canReply ? t.ticket.conversation : t.record.notes}</Tabs.Tab>
                   <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
+                  {kind.tabs?.map(({ name, label }) => (
+                    <Tabs.Tab key={name} value={name}>
+                      {label(t)}
+                    </Tabs.Tab>
+                  ))}
                 </Tabs.List>
                 <Tabs.Panel value="conversation">
                   <ReadMarker id={record.id} entries={record.conversation} />
@@ -219,6 +224,11 @@ function LoadedRecordScreen({
                 <Tabs.Panel value="history">
                   <History id={record.id} />
                 </Tabs.Panel>
+                {kind.tabs?.map(({ name, show: Panel }) => (
+                  <Tabs.Panel key={name} value={name}>
+                    <Panel record={record} edits={edits} />
+                  </Tabs.Panel>
+                ))}
               </Tabs>
               {mayEdit && (
                 <Composer

@@ -139,7 +139,7 @@ interface AnyPropertyProps {
 }
 
 /** Shows an editable field of any type, with a button that opens the record that it names or refers to, except for person references. */
-function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
+export function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
   const t = useText();
   const target = kind.fields.find((definition) => definition.name === field.name)?.target ?? '';
   const refers = field.type === 'ref' && !isEmpty(field);

@@ -18,13 +18,23 @@ interface StatusControlProps {
   edits: RecordEdits;
   open: boolean;
   setOpen: (open: boolean) => void;
+  /** adds a button for the transition that resolves the record */
+  offersResolving?: boolean;
 }
 
 /**
  * A status button whose menu performs the workflow's transitions; those that are not allowed are disabled and show the reason. A transition
  * that needs input opens a form. The shortcut d runs the transition that resolves the record.
  */
-export function StatusControl({ record, status, next: available, edits, open, setOpen }: StatusControlProps) {
+export function StatusControl({
+  record,
+  status,
+  next: available,
+  edits,
+  open,
+  setOpen,
+  offersResolving = false,
+}: StatusControlProps) {
   const t = useText();
   const { move, busy, form } = useStatusChange(record, status.key, available, edits);
   const button = useRef<HTMLButtonElement>(null);
@@ -33,7 +43,7 @@ export function StatusControl({ record, status, next: available, edits, open, se
     if (open) button.current?.scrollIntoView({ block: 'nearest' });
   }, [open]);
   const usable = busy ? [] : available.filter((next) => next.allowed);
-  const resolving = usable.find((next) => next.phase === 'resolved');
+  const resolving = available.find((next) => next.allowed && next.phase === 'resolved');
   useShortcuts(
     usable.map((next) => ({
       keys: next === resolving ? 'd' : '',
@@ -83,6 +93,18 @@ export function StatusControl({ record, status, next: available, edits, open, se
           ))}
         </Menu.Dropdown>
       </DropdownMenu>
+      {offersResolving && resolving !== undefined && (
+        <Button
+          size="sm"
+          flex="none"
+          maw="50%"
+          onClick={(click) => {
+            if (!busy && !isRepeatedClick(click)) move(resolving);
+          }}
+        >
+          {t.term(resolving.label)}
+        </Button>
+      )}
       {form}
     </>
   );
