@@ -65,11 +65,9 @@ func locationDrafts(records *desk.RecordCache) (drafts []record.Draft, err error
 // validateLocation refuses a name that the site has already, and a parent that lies below the location itself or at another site.
 func validateLocation(_ context.Context, r *site.ReadContext, edit site.EnteredValues) error {
 	const op = "branch.validateLocation"
-	own, code := edit.Result, edit.Result.Space.Site()
-	for _, other := range r.Cache.OfKind(
-		identity.Location, r.Tables.For(identity.Location).FindByTitle(edit.Added.Text(identity.FieldTitle)),
-	) {
-		if other.ID != own.ID && other.Space.Site() == code {
+	own, code, name := edit.Result, edit.Result.Space.Site(), edit.Added.Text(identity.FieldTitle)
+	for _, other := range r.Cache.OfKind(identity.Location, r.Tables.For(identity.Location).FindByTitle(name)) {
+		if name != "" && other.ID != own.ID && other.Space.Site() == code {
 			return fault.New(fault.Invalid, op, i18n.T(
 				"branch.nameInUse", "This site already has the location “{{.name}}”. Choose another name, such as one with its building.",
 				"name", other.Text(identity.FieldTitle),

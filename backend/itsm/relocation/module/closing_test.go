@@ -174,8 +174,8 @@ func TestOnlyAnAdministratorChangesOrReusesASiteCode(t *testing.T) {
 	paris := addParis(t, ana)
 	const refusal = "Only an administrator can change the code"
 	mia.AssertRefused(t, "/records/"+paris+"/changes", apptest.EditBody(fields{"op": "set", "field": "code", "value": "LYO"}), refusal)
-	ana.Set(t, paris, "code", "LYO")
+	ana.Set(t, paris, "code", "PRS")
 	ana.CommitEdit(t, paris, fields{"op": "archive"})
-	mia.AssertRefused(t, "/records/site", apptest.CreateBody("title", "Lyon", "code", "LYO"), refusal)
+	mia.AssertRefused(t, "/records/site", apptest.CreateBody("title", "Paris West", "code", "PRS"), refusal)
 	mia.Create(t, "site", fields{"title": "Rome", "code": "ROM"})
 }
