@@ -1,4 +1,4 @@
-import { Checkbox, Group, Stack } from '@mantine/core';
+import { Checkbox, Group, Stack, Text } from '@mantine/core';
 import { IconPin, IconPinFilled } from '@tabler/icons-react';
 import type { NavEntry } from '@/records/feature';
 import { useText } from '@/state/language';
@@ -18,7 +18,9 @@ export function SidebarEditor({
   const [choices, save] = useSidebarChoices();
   return (
     <Stack gap={2}>
-      <p className="muted">{t.frame.customiseHint}</p>
+      <Text className="muted" size="sm" mb="xs">
+        {t.frame.customiseHint}
+      </Text>
       {entries.map((entry) => {
         const [address, name] = [addressOf(entry), entry.label(t)];
         const group = groupOf(entry, may, choices[address]);

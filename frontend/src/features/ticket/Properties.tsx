@@ -169,8 +169,8 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <div className={classes.group}>
         {pick(['caller']).map(property)}
         {requester !== '' && <RequesterCard person={requester} />}
-        <RequesterDevices ticket={ticket} mayEdit={mayChange} />
       </div>
+      <RequesterDevices ticket={ticket} mayEdit={mayChange} />
       <div className={classes.group}>
         {pick(peopleFields).map(property)}
         <Priority

@@ -13,12 +13,13 @@ import { OpenWorkBadge } from './OpenWorkBadge';
 const shownMax = 8;
 
 /** Shows a record's nearest dependencies, dependents and affected users, with a link to the dependency map. */
-export function DependencySummary({ id }: { id: string }) {
+export function DependencySummary({ id, kind }: { id: string; kind?: string }) {
   const t = useText();
   const needs = useQuery(queries.impact(id, { direction: 'needs', depth: 20, limit: shownMax * 4 })).data;
   const breaks = useQuery(queries.impact(id, { direction: 'breaks', depth: 20, limit: 200 })).data;
   if (needs === undefined || breaks === undefined) return null;
-  if (needs.total === 0 && breaks.total === 0 && breaks.peopleCount === 0) return null;
+  // An asset without dependants affects only its user, whom its page names already.
+  if (needs.total === 0 && breaks.total === 0 && (breaks.peopleCount === 0 || kind === 'asset')) return null;
   const { dependents, connections } = splitConnections(breaks, id);
   return (
     <Section

@@ -194,7 +194,7 @@ function LoadedRecordScreen({
           {record.approvalUnasked === true && <UnaskedApproval />}
           {Body !== undefined && <Body record={record} edits={edits} />}
           <LongTexts record={record} edits={edits} texts={texts} emptyTexts={emptyTexts} />
-          {detail.traits.includes('related') && <DependencySummary id={record.id} />}
+          {detail.traits.includes('related') && <DependencySummary id={record.id} kind={record.kind} />}
           {sections.map((Section, i) => (
             <Section key={i} record={record} edits={edits} />
           ))}
