@@ -139,7 +139,7 @@ journey('the dark theme and German are selected in the settings, and persist', a
 journey('a step after a slow navigation finds the new screen', async ({ world }) => {
   const { page, frame } = await world.site('A');
   await frame.goTo('Tickets');
-  await frame.sidebar.getByRole('link', { name: 'Requests' }).evaluate((link: HTMLElement) => {
+  await frame.sidebar.getByRole('link', { name: 'Problems' }).evaluate((link: HTMLElement) => {
     const delay = (click: Event) => {
       click.preventDefault();
       click.stopPropagation();
@@ -149,8 +149,8 @@ journey('a step after a slow navigation finds the new screen', async ({ world })
     };
     link.addEventListener('click', delay, { once: true });
   });
-  await frame.goTo('Requests');
+  await frame.goTo('Problems');
   // Read once, because an assertion that retries would do the waiting itself.
-  expect(await page.getByRole('heading', { level: 1 }).textContent()).toBe('Requests');
-  await frame.goTo('Requests'); // the open screen stays, so there is nothing to wait for
+  expect(await page.getByRole('heading', { level: 1 }).textContent()).toBe('Problems');
+  await frame.goTo('Problems'); // the open screen stays, so there is nothing to wait for
 });

@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer';
 import { Configuration } from '../pages/configuration';
 import { expect, journey } from '../support/world';
 
-const comment = '# No public holidays yet.';
+const comment = '# Each site chooses its public holidays on its own page.';
 const holidays = `BEGIN:VCALENDAR
 VERSION:2.0
 PRODID:-//Journey//EN

@@ -174,9 +174,12 @@ function withoutPhrases(text: string, phrases: readonly string[]): string {
   return rest;
 }
 
+/** A record's number before its title. */
+const leadingNumber = /^[A-Z]{2,}-\S+ /;
+
 /** Reports whether a text is an excerpt of data. One or two words could occur in any text, so they need an ellipsis. */
 function isExcerpt(text: string, data: readonly string[]): boolean {
-  const excerpt = normalise(text.replace(/[…“”]/g, ''));
+  const excerpt = normalise(text.replace(/[…“”]/g, '')).replace(leadingNumber, '');
   return (text.includes('…') || excerpt.split(' ').length > 2) && data.some((phrase) => phrase.includes(excerpt));
 }
 

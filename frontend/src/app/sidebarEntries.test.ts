@@ -22,6 +22,8 @@ it.each([
 it.each([
   ['/licences/42', '/contracts'],
   ['/supplies', '/stock'],
+  ['/people/site/42', '/sites'],
+  ['/people/team/42', '/people'],
 ])('keeps the parent of %s marked', (path, parent) => {
   expect(findCurrentEntry(navEntries, path, {})?.to).toBe(parent);
 });

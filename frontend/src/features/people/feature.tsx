@@ -45,21 +45,22 @@ export const people: Feature = {
   ],
   navEntries: [
     {
-      to: '/people',
-      label: peopleLabel,
-      synonyms: (t) => t.synonyms.screens.people,
-      icon: IconUsers,
-      group: 'organisation',
-      key: 'p',
-    },
-    {
       to: '/sites',
+      subLists: ['/people/site'],
       label: (t) => t.kinds.site.plural,
       synonyms: (t) => t.sites.synonyms,
       icon: IconBuilding,
       group: 'serviceDesk',
       usedWith: ['ticket.edit'],
       needsSeveralSites: true,
+    },
+    {
+      to: '/people',
+      label: peopleLabel,
+      synonyms: (t) => t.synonyms.screens.people,
+      icon: IconUsers,
+      group: 'organisation',
+      key: 'p',
     },
   ],
   screens: [
