@@ -4,7 +4,7 @@
 // and waits for the first screen. It checks the screen's text and that the window is not blank, stops the program with SIGTERM, and checks
 // that none of its processes remain.
 //
-//	go run ./screen -program ../bin/holdfast-desktop -expect "Create a site" -shot ../out/window.png
+//	go run ./screen -program ../bin/holdfast-desktop -expect "Create an organisation" -shot ../out/window.png
 package main
 
 import (

@@ -1,6 +1,6 @@
-import { MultiSelect } from '@mantine/core';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
+import { MultiSelect } from '@/ui/inputs/Select';
 
 /** Limits a configuration file to sites. An organisation with one site does not see it, unless the file names some. */
 export function SitesInput({ codes, onChange }: { codes: string[]; onChange: (codes: string[]) => void }) {
@@ -14,7 +14,6 @@ export function SitesInput({ codes, onChange }: { codes: string[]; onChange: (co
   return (
     <MultiSelect
       size="xs"
-      searchable
       label={t.sites.onlyAtSites}
       placeholder={codes.length === 0 ? t.sites.all : ''}
       value={codes}

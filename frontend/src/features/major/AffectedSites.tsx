@@ -1,10 +1,10 @@
-import { MultiSelect } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import type { SectionProps } from '@/records/feature';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { useText } from '@/state/language';
 import { asList } from '@/state/mutations';
+import { MultiSelect } from '@/ui/inputs/Select';
 
 /** Shows and changes whom a public update reaches, in an organisation with several sites. */
 export function AffectedSites({ record, edits }: SectionProps) {
@@ -15,7 +15,6 @@ export function AffectedSites({ record, edits }: SectionProps) {
   const chosen = asList(field.value);
   return (
     <MultiSelect
-      searchable
       label={t.sites.announcedAt}
       placeholder={chosen.length === 0 ? t.sites.all : ''}
       value={chosen}
