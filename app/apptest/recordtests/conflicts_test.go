@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -35,6 +36,7 @@ type genericClient struct {
 	kinds []site.KindDetail
 	pairs map[string][2]string // two ids per kind, for use as the values of reference fields
 	rates int
+	names int // the number of titles and codes that were given out
 }
 
 // constrainedValues holds two valid values for each field that does not accept every value of its type.
@@ -44,6 +46,7 @@ var constrainedValues = map[string][2]string{
 	reporting.FieldTarget:        {"4 h", "8 h"},
 	governance.FieldRate:         {"0.3", "2"},
 	identity.FieldZone:           {"Europe/Paris", "Asia/Tokyo"},
+	identity.FieldHolidayRegion:  {"FR", "DE-BY"},
 	"base_currency":              {"USD", "CHF"},
 	finance.FieldRate:            {"0.9", "1,1"},
 	governance.FieldRetainedKind: {"incident", "request"},
@@ -73,6 +76,10 @@ func (c *genericClient) sampleValue(t *testing.T, p *apptest.App, field site.Fie
 	}
 	if len(field.Choices) > 0 {
 		return field.Choices[which%len(field.Choices)].Key
+	}
+	if field.Name == identity.FieldTitle || field.Name == identity.FieldCode { // those of locations and sites cannot be used twice
+		c.names++
+		return "N" + strconv.Itoa(c.names)
 	}
 	switch record.Type(field.Type) {
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
