@@ -26,7 +26,7 @@ import { SidebarEditor } from './SidebarEditor';
 import { addressOf, findCurrentEntry, groupOf, type SidebarEntry } from './sidebarEntries';
 import { collapsibleGroups, SidebarGroup } from './SidebarGroup';
 
-/** Returns all entries of the sidebar: the queues, the features' screens, the pinned views that still exist, and the other record kinds. */
+/** Returns all entries of the sidebar: the daily screens, the queues, the other screens, the pinned views and the other record kinds. */
 function useSidebarEntries(): SidebarEntry[] {
   const [pins] = usePinnedViews();
   const views = useSavedViews();

@@ -12,11 +12,14 @@ export function setSiteFocus(code: string): void {
   changes.set((count) => count + 1);
 }
 
+/** Returns the code that was last chosen, or '' for all sites. Unlike `useSiteFocus`, it does not check that the site still exists. */
+export const storedSiteFocus = (): string => readStored(storageKey) ?? '';
+
 /** Returns the code of the site that the switcher shows, or '' for all. An organisation with one site has no switcher. */
 export function useSiteFocus(): string {
   useStore(changes);
   const sites = useMeta()?.sites ?? [];
-  const code = readStored(storageKey);
+  const code = storedSiteFocus();
   return sites.length > 1 ? (sites.find((site) => site.code === code)?.code ?? '') : '';
 }
 

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { connectionQueries } from '@/bridge/connections';
 import { continuityQueries } from '@/bridge/continuity';
 import { queries } from '@/bridge/queries';
+import { storedSiteFocus } from '@/state/siteFocus';
 
 /** The most rows that a section of My work shows, apart from the user's own tickets. */
 export const maxShown = 12;
@@ -10,8 +11,9 @@ export const maxShown = 12;
 /** Narrows a list to the site with a code, or to none for ''. */
 export const atSite = (code: string) => (code === '' ? {} : { site: [code] });
 
-export const myTicketsQuery = (site = '') => queries.ticketPage({ view: 'mine', sort: 'due', ...atSite(site) }, 0, 50);
-export const unassignedQuery = (site = '') =>
+export const myTicketsQuery = (site = storedSiteFocus()) =>
+  queries.ticketPage({ view: 'mine', sort: 'due', ...atSite(site) }, 0, 50);
+export const unassignedQuery = (site = storedSiteFocus()) =>
   queries.ticketPage({ view: 'unassigned', sort: 'due', ...atSite(site) }, 0, maxShown);
 
 /** The user's open tasks, or their team's unassigned ones, by due date. */
