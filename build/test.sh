@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # ./build/test.sh               tests every area, and offline work from end to end. It needs only Go, Node and git.
 # ./build/test.sh extended      runs the slower checks, and installs the Debian packages that they need.
+# ./build/test.sh nightly       runs the checks for which CI has no time. They must pass before a release.
 # ./build/test.sh quick [REV]   checks what changed since REV (default: HEAD), and what depends on it.
 # ./build/test.sh STAGE…        runs the named stages; --list names them all.
 # Each stage's output is in build/out/logs, and that of a failed stage is shown. The last line counts the results.
@@ -50,17 +51,23 @@ slow          25 alone    the slow Go tests, and the serial ones with real input
 scenarios     26 alone    the other scenarios with real processes: nodes and desktops on loopback and in network namespaces
 window         3 alone    the real window shows its first screen
 installed      5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
-journeys      40 alone    the other journeys, in which a browser drives two desktops and a node
+journeys      40 alone    the other journeys in e2e/journeys: what needs a browser, and a visit to every screen
+TABLE
+}
+nightly_stages() {
+  cat <<'TABLE'
+areas         40 alone    the journeys in e2e/areas, which walk through an area whose rules the Go tests cover
+exhaustive    40 alone    the Go tests and scenarios that try every file or step, or repeat another at a larger scale
+layout        20 alone    every screen fits every window size in German, and has no WCAG violations
 TABLE
 }
 named_stages() {
   cat <<'TABLE'
-layout        20 alone    every screen fits every window size in German, and has no WCAG violations
 race          90 alone    the Go tests of all packages with the race detector, including those that the stage "go" leaves out
 wine          60 alone    the Windows tests of storage, backup, upgrade and self-update, and both installers, under Wine 10 (needs root)
 TABLE
 }
-stages() { default_stages && extended_stages && named_stages; }
+stages() { default_stages && extended_stages && nightly_stages && named_stages; }
 
 # report_not_checked TEXT: leaves a note that is printed below the stage's result.
 report_not_checked() { echo "$1" | tee -a "${HOLDFAST_TEST_NOTES:-/dev/null}"; }
@@ -225,16 +232,28 @@ stage_race() {
 # Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
 # and makes them five times slower.
 stage_slow() {
-  local packages tests
-  packages=$(testplan with-extended-tests) && tests=$(testplan extended-tests) || return 1
+  local packages tests exhaustive
+  packages=$(testplan with-extended-tests) && tests=$(testplan extended-tests) && exhaustive=$(testplan exhaustive-tests) || return 1
   export CGO_ENABLED=0
   provide_from_conda_forge rclone
-  go_test -p "$test_processes" -count=1 -run "$tests" $packages && go_test -count=1 -tags specimen ./backend/itsm/loan
+  go_test -p "$test_processes" -count=1 -run "$tests" -skip "$exhaustive" $(in_waiting_order <<<"$packages") &&
+    go_test -count=1 -tags specimen ./backend/itsm/loan
+}
+
+stage_exhaustive() {
+  local packages tests
+  packages=$(testplan with-exhaustive-tests | grep -v '/app/apptest/scenario$') && tests=$(testplan exhaustive-tests) || return 1
+  CGO_ENABLED=0 go_test -p "$test_processes" -count=1 -run "$tests" $packages && run_scenarios -run "$tests"
+}
+
+stage_scenarios() {
+  local exhaustive
+  exhaustive=$(testplan exhaustive-tests) && run_scenarios -run . -skip "$exhaustive"
 }
 
 # Scenarios spend most of their time waiting for elections and timeouts, so six run at once. With -v, the log has their durations.
-stage_scenarios() {
-  CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m -run . ./app/apptest/scenario -processes 6 -skip-main -memory-folder "$(fast_temp_dir)"
+run_scenarios() {
+  CGO_ENABLED=0 go test -vet=off -v -count=1 -timeout 24m "$@" ./app/apptest/scenario -processes 6 -skip-main -memory-folder "$(fast_temp_dir)"
 }
 
 # fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
@@ -260,7 +279,8 @@ stage_installed() { with_race build_desktop && build/linux/installed.sh "$bin/ho
 stage_specimen() { build_frontend && CGO_ENABLED=0 go build -tags specimen -ldflags="-s -w" -o "$bin/holdfast-specimen" .; }
 
 # The journeys need the program, a second build of it with a test-only record kind, and a browser.
-stage_journeys() { build_static && stage_specimen && run_journeys --grep-invert "$daily_journeys|$layout_journey"; }
+stage_journeys() { build_static && stage_specimen && run_journeys --project crawls tasks --grep-invert "$daily_journeys|$layout_journey"; }
+stage_areas() { build_static && run_journeys --project areas; }
 stage_layout() { build_static && run_journeys --grep "$layout_journey"; }
 
 daily_journeys='(^|[ /])(first-run|agent|offline)\.journey\.ts'
@@ -330,19 +350,20 @@ required_package_groups() {
     desktop | lint) echo compile window ;;
     window) echo compile window look ;;
     installed) echo compile window look install scripts ;;
-    journeys) echo browse servers ;;
+    journeys | areas) echo browse servers ;;
     layout) echo browse ;;
     backend | compile) echo compile ;;
     go) echo compile servers scripts ;;
     slow) echo compile servers scripts hosts domain ;;
-    scenarios) echo hosts servers proxies ;;
+    scenarios | exhaustive) echo hosts servers proxies ;;
     readme | released) echo scripts ;;
     wine) echo hosts setup msi wine ;;
   esac
 }
 
 describe_stages() {
-  { echo "Default stages:" && default_stages && echo "Extended stages:" && extended_stages && echo "Only by name:" && named_stages; } |
+  { echo "Default stages:" && default_stages && echo "Extended stages:" && extended_stages &&
+    echo "Nightly stages:" && nightly_stages && echo "Only by name:" && named_stages; } |
     sed -E 's/^(.{13}) +[0-9]+ [a-z]+ +/  \1  /'
 }
 
@@ -458,7 +479,7 @@ main() {
   local chosen=("$@") name wanted=() prepared=() first=() paired=() alone=() failed=0 began=$SECONDS
   case ${1:-} in
     --list) stages; return 0 ;;
-    --help | -h) sed -n '2,6s/^# //p' "$top/build/test.sh"; describe_stages; return 0 ;;
+    --help | -h) sed -n '2,7s/^# //p' "$top/build/test.sh"; describe_stages; return 0 ;;
     --inside) run_inside "$2"; return ;;
     quick)
       HOLDFAST_TEST_SINCE=$(git rev-parse --verify --quiet "${2:-HEAD}^{commit}") || die "There is no commit “${2:-HEAD}”."
@@ -467,6 +488,7 @@ main() {
       ;;
     '') mapfile -t chosen < <(default_stages | awk '{print $1}') ;;
     extended) mapfile -t chosen < <(echo interface && extended_stages | awk '{print $1}') ;;
+    nightly) mapfile -t chosen < <(nightly_stages | awk '{print $1}') ;;
     *) for name in "$@"; do list_stage_names | grep -qx -- "$name" || die "There is no stage “$name”. These are: $(list_stage_names | paste -sd' ')"; done ;;
   esac
   for name in "${chosen[@]}"; do

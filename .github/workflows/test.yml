@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
 
 permissions:
   contents: read
@@ -16,7 +18,7 @@ jobs:
   linux:
     name: Linux
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
         with:
@@ -31,6 +33,8 @@ jobs:
           cache: npm
           cache-dependency-path: frontend/package-lock.json
       - run: ./build/test.sh
+      - if: github.event_name == 'schedule'
+        run: ./build/test.sh nightly
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -116,6 +116,7 @@ func configurationState(t *testing.T, c *configsync.Service) (published config.H
 	return c.InForce().Commit, draft
 }
 
+//holdfast:exhaustive
 func TestAnyDamagedFileOfTheConfigurationIsRepaired(t *testing.T) {
 	testtier.Slow(t)
 	p, folder := foundWithDraft(t)

@@ -21,6 +21,8 @@ var spared = []string{
 
 // TestAnyDamagedFileOfADataFolderIsRepaired damages each file of a data folder in turn, except those of the configuration, which have
 // their own test. The program must start with its ticket and keep working.
+//
+//holdfast:exhaustive
 func TestAnyDamagedFileOfADataFolderIsRepaired(t *testing.T) {
 	testtier.Slow(t)
 	plain := t.TempDir()

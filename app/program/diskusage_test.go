@@ -13,6 +13,8 @@ import (
 const ticketDiskBytes = 5 << 10
 
 // Scenario 31, by size: what 6,000 more tickets add to the folder, with their history and the index.
+//
+//holdfast:exhaustive
 func TestWhatATicketTakesOnTheDisk(t *testing.T) {
 	testtier.Slow(t)
 	const few, more = 2_000, 6_000

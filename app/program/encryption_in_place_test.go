@@ -170,6 +170,8 @@ func TestEncryptingInPlaceKeepsEverythingAndLeavesNoPlainText(t *testing.T) {
 
 // A copy of the folder after each step is what a kill there leaves. The next start must have all data, either unencrypted as before, or
 // encrypted with a recovery code that the user is still shown.
+//
+//holdfast:exhaustive
 func TestEncryptingInPlaceSurvivesAKillAtEveryStep(t *testing.T) {
 	testtier.Slow(t)
 	u, p := openUsedFolder(t)

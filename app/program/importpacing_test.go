@@ -58,6 +58,8 @@ func ticketsAsJSONLines(b testing.TB, count int) []byte {
 
 // A user's edits during an import are committed between its tickets, not after them all, and few imported tickets are uncommitted at a
 // time.
+//
+//holdfast:exhaustive
 func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
 	testtier.Slow(t)
 	const count, onTheWay = 6_000, scheduler.MaxUncommitted + 3*limit.BatchEdits

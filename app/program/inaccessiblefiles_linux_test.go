@@ -58,6 +58,7 @@ func offlineLaptop(t *testing.T) (laptop, node string, ticket record.ID) {
 	return laptop, node, ticket
 }
 
+//holdfast:exhaustive
 func TestNoInaccessibleFileOfADataFolderCostsData(t *testing.T) {
 	testtier.Slow(t)
 	if rerunIfPrivileged(t) {

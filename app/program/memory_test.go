@@ -16,6 +16,8 @@ const (
 )
 
 // Scenario 31, memory: the Go side's use with a few tickets, and what 8,000 more add, is extrapolated to 100,000.
+//
+//holdfast:exhaustive
 func TestWhatATicketTakesInMemory(t *testing.T) {
 	testtier.Slow(t)
 	const few, more = 2_000, 8_000

@@ -128,6 +128,7 @@ func checkRecovered(t *testing.T, folder string, ids ...record.ID) {
 	}
 }
 
+//holdfast:exhaustive
 func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	testtier.Slow(t)
 	folder, key, agreed, waiting := siteWithLostNodes(t)
@@ -214,6 +215,7 @@ func siteWithBackup(t *testing.T) (p *Program, file, key string, id record.ID) {
 	return p, file, key, id
 }
 
+//holdfast:exhaustive
 func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	testtier.Slow(t)
 	p, file, key, id := siteWithBackup(t)

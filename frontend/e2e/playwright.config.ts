@@ -15,6 +15,7 @@ export default defineConfig({
   projects: [
     { name: 'crawls', testMatch: crawls },
     { name: 'tasks', testIgnore: crawls },
+    { name: 'areas', testDir: './areas' },
   ],
   workers: 3,
   fullyParallel: true,

@@ -59,6 +59,7 @@ func countImported(t *testing.T, p *apptest.App, kind string) (count int) {
 	return count
 }
 
+//holdfast:exhaustive
 func TestAKilledImportAndItsRepeatCanBeUndone(t *testing.T) {
 	testtier.Slow(t)
 	const size = scheduler.MaxUncommitted + 400

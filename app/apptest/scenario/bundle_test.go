@@ -159,6 +159,8 @@ func (c *cluster) checkBundleIsProtected(t *testing.T, bundleFile string) {
 }
 
 // TestABundleInParts writes a bundle in small parts and reads them out of order, one of them damaged at first.
+//
+//holdfast:exhaustive
 func TestABundleInParts(t *testing.T) {
 	t.Parallel()
 	c := startSingleNodeCluster(t)

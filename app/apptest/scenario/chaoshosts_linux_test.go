@@ -13,6 +13,8 @@ import (
 
 // TestStormOnHosts is TestStorm with a host for each device, in two buildings. Cables are pulled, packets are dropped and delayed,
 // connections are left half open, routes change, and laptops return with new addresses.
+//
+//holdfast:exhaustive
 func TestStormOnHosts(t *testing.T) {
 	t.Parallel()
 	if on := newBuildings(t); on != nil {

@@ -60,6 +60,8 @@ func TestEncryptionWithoutAnyKeyring(t *testing.T) {
 }
 
 // The passphrase is lost and then changed. The recovery code must open the folder with all its data.
+//
+//holdfast:exhaustive
 func TestLostKeyOfAnEncryptedFolder(t *testing.T) {
 	withoutKeyring(t)
 	t.Setenv("HOLDFAST_PASSPHRASE", "a horse, correctly stapled")

@@ -151,6 +151,8 @@ func TestANodeWithAFlippedBitHealsItself(t *testing.T) {
 
 // Bits are flipped in a node whose Raft log is too short to rebuild from. It gives up its vote, copies everything from the others, and
 // becomes a voter again.
+//
+//holdfast:exhaustive
 func TestADamagedNodeWithATrimmedLogResyncsInFull(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
@@ -198,6 +200,8 @@ func TestADamagedNodeWithATrimmedLogResyncsInFull(t *testing.T) {
 }
 
 // Both followers are damaged, and their votes are needed until the first of them is repaired.
+//
+//holdfast:exhaustive
 func TestTwoDamagedNodesOfThreeHealOneAfterTheOther(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)

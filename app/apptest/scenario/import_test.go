@@ -41,6 +41,7 @@ func generateIncidentLog(t *testing.T) string {
 	return file
 }
 
+//holdfast:exhaustive
 func TestImportIncidentLog(t *testing.T) {
 	incidentLog := testinput.Shared(t, "data/incident_event_log.csv")
 	t.Parallel()

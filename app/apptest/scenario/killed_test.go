@@ -92,6 +92,8 @@ func always() bool { return true }
 
 // This follows the runbook for a lost node with kills at every step: of the new node while it joins and catches up, and of the leader
 // while the new node is not yet a voter.
+//
+//holdfast:exhaustive
 func TestANodeIsKilledWhileItReplacesAnother(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
@@ -145,6 +147,8 @@ func TestANodeIsKilledWhileItReplacesAnother(t *testing.T) {
 }
 
 // TestRecoverIsKilled kills holdfast recover in every phase, and then the recovered node while it founds its Raft cluster.
+//
+//holdfast:exhaustive
 func TestRecoverIsKilled(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)

@@ -21,6 +21,7 @@ func TestKilledWhileMailComesIn(t *testing.T) {
 	})
 }
 
+//holdfast:exhaustive
 func TestKilledWhileMailComesInThroughGraph(t *testing.T) {
 	t.Parallel()
 	server := graphtest.Start(t)

@@ -30,6 +30,8 @@ func TestARemovedNodeRejoins(t *testing.T) {
 }
 
 // A node at a new address reports the address at which the others expect it. They are healthy, so it must not advise a recovery.
+//
+//holdfast:exhaustive
 func TestAMovedNodeReportsItsExpectedAddress(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)

@@ -227,6 +227,7 @@ func TestARestoredNodeStaysStoppedUntilTheWitnessIsRevoked(t *testing.T) {
 	founder.awaitNumber(t, held)
 }
 
+//holdfast:exhaustive
 func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, "")

@@ -90,13 +90,16 @@ func runInOwnProcesses(count int, environment []string) int {
 	return 0
 }
 
-// listScenarios returns the names of the top-level tests that match -run. It is an error if there is none.
+// listScenarios returns the names of the top-level tests that match -run and not -skip. It is an error if there is none.
 func listScenarios(environment []string) ([]string, error) {
 	pattern := "(?:" + flag.Lookup("test.run").Value.String() + ")"
 	list := exec.Command(os.Args[0], "-test.list", pattern)
 	list.Env, list.Stderr = environment, os.Stderr
 	out, err := list.Output()
 	names := slices.DeleteFunc(strings.Fields(string(out)), func(name string) bool { return strings.HasPrefix(name, "Benchmark") })
+	if skipped := flag.Lookup("test.skip").Value.String(); skipped != "" {
+		names = slices.DeleteFunc(names, regexp.MustCompile(skipped).MatchString)
+	}
 	if *skipsMain {
 		names = slices.DeleteFunc(names, regexp.MustCompile(mainScenarios).MatchString)
 	}

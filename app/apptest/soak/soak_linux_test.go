@@ -17,6 +17,8 @@ var (
 )
 
 // TestSoak measures the whole process, so no test in this package may run in parallel with it.
+//
+//holdfast:exhaustive
 func TestSoak(t *testing.T) {
 	testtier.Slow(t)
 	if *desktopCount < 2 || *dayCount < MinDays || *dailyRounds < 2 || *dailyRounds > 288 {

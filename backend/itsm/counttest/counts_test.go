@@ -36,6 +36,7 @@ var kindsPerRound = []string{"incident", "incident", "request", "task", "change"
 
 func TestEveryPlaceShowsTheSameCounts(t *testing.T) { checkOffices(t, *firstSeed, *seedCount) }
 
+//holdfast:exhaustive
 func TestEveryPlaceShowsTheSameCountsInMoreOffices(t *testing.T) {
 	testtier.Slow(t)
 	checkOffices(t, defaultFirstSeed+plainSeeds, extendedSeeds)

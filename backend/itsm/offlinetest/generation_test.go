@@ -35,6 +35,7 @@ func TestWorkDoneApartKeepsItsMeaningThroughTheAPI(t *testing.T) {
 	checkSequences(t, firstSeed(t), cmp.Or(*sequenceCount, plainSequences))
 }
 
+//holdfast:exhaustive
 func TestMoreWorkDoneApartKeepsItsMeaningThroughTheAPI(t *testing.T) {
 	testtier.Slow(t)
 	first := firstSeed(t)

@@ -13,6 +13,8 @@ import (
 const (
 	slowDirective   = "//holdfast:slow"
 	serialDirective = "//holdfast:serial"
+
+	exhaustiveDirective = "//holdfast:exhaustive"
 )
 
 // readDirectives adds one test file's test names to the package, and notes its //holdfast:slow and //holdfast:serial comments. source is
@@ -36,6 +38,9 @@ func (p *goPackage) readDirectives(file string, source any) error {
 	}
 	for _, declaration := range tree.Decls {
 		test, ok := declaration.(*ast.FuncDecl)
+		if ok && hasDirective(test.Doc, exhaustiveDirective) {
+			p.exhaustiveTests = append(p.exhaustiveTests, test.Name.Name)
+		}
 		switch {
 		case !ok || test.Recv != nil || !strings.HasPrefix(test.Name.Name, "Test") && !strings.HasPrefix(test.Name.Name, "Fuzz"):
 		case isSlow(test):

@@ -4,6 +4,7 @@
 //	//holdfast:slow     above a package clause: the package has a stage of its own, without the race detector.
 //	//holdfast:serial   above a package clause: its tests do one thing at a time, or start the whole program, so they run
 //	                    with the race detector only in the stage "race".
+//	//holdfast:exhaustive above a slow test or a scenario: CI leaves it to the stage "exhaustive".
 //
 // A package is serial without the mark if no package of the module that it or its tests depend on starts a goroutine.
 // app/apptest runs all areas concurrently, with the race detector.
@@ -13,6 +14,8 @@
 //	testplan slow-tests          the -run pattern that matches the marked tests
 //	testplan extended-tests      the -run pattern for those, and for the tests of serial packages that need ../shared or a server
 //	testplan with-extended-tests the packages that have such tests
+//	testplan exhaustive-tests    the -run pattern that matches the exhaustive tests
+//	testplan with-exhaustive-tests the packages that have such tests
 //	testplan without-race        the packages that are slow or serial as a whole
 //	testplan affected            the packages that the files named on standard input affect, without the slow ones
 package main
@@ -59,6 +62,14 @@ func run(root, command string, input io.Reader) ([]string, error) {
 	case "with-extended-tests":
 		tests, err := extendedTests(packages)
 		return matchingFolders(packages, func(p *goPackage) bool { return len(tests[p]) > 0 }), err
+	case "exhaustive-tests":
+		var tests []string
+		for _, p := range packages {
+			tests = append(tests, p.exhaustiveTests...)
+		}
+		return []string{patternOf(tests)}, nil
+	case "with-exhaustive-tests":
+		return matchingFolders(packages, func(p *goPackage) bool { return len(p.exhaustiveTests) > 0 }), nil
 	case "without-race":
 		return matchingFolders(packages, func(p *goPackage) bool { return p.slow || p.serial }), nil
 	case "affected":
@@ -66,7 +77,7 @@ func run(root, command string, input io.Reader) ([]string, error) {
 		affected := affectedBy(packages, strings.Split(strings.TrimSpace(string(changed)), "\n"))
 		return matchingFolders(packages, func(p *goPackage) bool { return affected[p.ImportPath] && !p.slow }), err
 	}
-	return nil, errors.New("name one of the commands slow-tests, extended-tests, with-extended-tests, without-race and affected")
+	return nil, errors.New("name one of the commands that go doc lists for this package")
 }
 
 // matchingFolders returns the folders of the wanted packages as arguments for go test, such as ./app/api.

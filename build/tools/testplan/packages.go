@@ -20,6 +20,7 @@ type goPackage struct {
 	folder                string // relative to the repository, with slashes
 	slow, serial          bool
 	slowTests, otherTests []string
+	exhaustiveTests       []string // some of those
 }
 
 // listPackages returns the packages of the module in root, with the directives of their test files.
