@@ -11,7 +11,7 @@ var genericRouteClasses = web.RouteClasses{
 		"make-backup", "make-recovery-key", "note-activity", "put-file-policy", "read-bundle", "remove-pin", "secrets-written",
 		"sign-in-command", "sign-in-locally", "sync-pause", "sync-resume", "team-removals", "unlock", "unwritten-secrets",
 		"waiting-bundles", "write-bundle", "sync-connection", "put-sync-proxy", "test-sync-connection",
-		"encrypt-folder", "encryption-default",
+		"encrypt-folder", "encryption-default", "open-sample", "discard-sample",
 	},
 	web.ForBrowser: {
 		"automation-review", "confirm-automation", "list-background-jobs", "run-background-job",

@@ -38,6 +38,11 @@ type Program interface {
 	// recovery code of a newly encrypted data folder, which cannot be retrieved later unless Keep is set.
 	CreateSite(ctx context.Context, f site.SiteOptions) (recovery string, err error)
 	Join(ctx context.Context, j JoinOptions) (recovery string, err error)
+	// OpenSample makes the API serve the sample organisation instead of the first run, until DiscardSample deletes it.
+	OpenSample(ctx context.Context, language string) error
+	DiscardSample() error
+	// IsSample reports whether this is that sample.
+	IsSample() bool
 	// ComputerZone returns this computer's time zone under its IANA name.
 	ComputerZone() *time.Location
 	// IsEncrypted reports whether the data folder is encrypted, and EncryptsByDefault whether a new one would be.

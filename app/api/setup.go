@@ -13,6 +13,7 @@ import (
 // Setup says whether this device has a site, and which.
 type Setup struct {
 	Ready              bool           `json:"ready" doc:"false until the first-run setup is complete"`
+	Sample             bool           `json:"sample,omitempty" doc:"this is the sample organisation; see /setup/sample"`
 	Version            string         `json:"version"`
 	DataFolder         string         `json:"dataFolder"`
 	Zone               string         `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
@@ -47,6 +48,8 @@ type firstSiteInput struct {
 		Encrypt  *bool  `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, HOLDFAST_PASSPHRASE or the keyring; by default, a desktop is encrypted if its keyring works"`
 		Zone     string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's"`
 		Currency string `json:"currency,omitempty" doc:"the base currency, such as USD; EUR by default and in the sample organisation"`
+		// Modules is nil if the request leaves it out, and empty for the service desk alone.
+		Modules []string `json:"modules,omitempty" nullable:"true" doc:"the modules that the interface shows, or all; by default assets, knowledge, continuity and those with records"`
 		// Passphrase is required at every start.
 		Passphrase string `json:"passphrase,omitempty" doc:"unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters"`
 		// Language applies to the site's initial content. Each user chooses the interface language separately.
@@ -77,6 +80,11 @@ type unlockInput struct {
 func (s *routes) registerSetup(router *web.Router) {
 	web.Handle(router, http.MethodGet, "/setup", "setup", "Get this device's setup status", s.getSetup)
 	web.Handle(router, http.MethodPost, "/setup/site", "found-site", "Create an organisation with its first site", s.createSite)
+	web.Handle(
+		router, http.MethodPost, "/setup/sample", "open-sample", "Serve the sample organisation until it is discarded or the program ends",
+		s.openSample,
+	)
+	web.Handle(router, http.MethodPost, "/setup/sample/discard", "discard-sample", "Delete the sample organisation", s.discardSample)
 	web.Handle(router, http.MethodPost, "/setup/join", "join-site", "Join an organisation with an invitation", s.joinSite)
 	web.Handle(
 		router, http.MethodPost, "/setup/unlock", "unlock",
@@ -121,7 +129,8 @@ func (s *routes) currentSetup() (Setup, error) {
 	}
 	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
-		setup.Ready, setup.Person, setup.Unencrypted = true, v.Ref(v.Actor.Person), !s.program.IsEncrypted()
+		setup.Ready, setup.Person, setup.Unencrypted = true, v.Ref(v.Actor.Person), !s.program.IsEncrypted() && !s.program.IsSample()
+		setup.Sample = s.program.IsSample()
 		s.describeSite(&setup, v)
 	}
 	secrets, err := s.program.UnconfirmedSecrets()
@@ -162,11 +171,24 @@ func (s *routes) createSite(ctx context.Context, in *firstSiteInput) (*web.Body[
 		Sample: in.Body.Sample, Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone,
 		Encrypt: isTrue(in.Body.Encrypt), NoEncryption: isFalse(in.Body.Encrypt), Passphrase: in.Body.Passphrase, Keep: in.Keep,
 		Language: string(in.Body.Language), Currency: in.Body.Currency, Organisation: strings.TrimSpace(in.Body.Organisation),
+		Modules: in.Body.Modules,
 	})
 	if err != nil {
 		return nil, err
 	}
 	return s.setupResponse(recoveryCode)
+}
+
+type sampleInput struct {
+	Language LanguageTag `query:"language" doc:"the language of its records; defaults to English"`
+}
+
+func (s *routes) openSample(ctx context.Context, in *sampleInput) (*web.Body[emptyResponse], error) {
+	return web.Respond(emptyResponse{}, s.program.OpenSample(ctx, string(in.Language)))
+}
+
+func (s *routes) discardSample(context.Context, *web.None) (*web.Body[emptyResponse], error) {
+	return web.Respond(emptyResponse{}, s.program.DiscardSample())
 }
 
 // unlock opens the encrypted data folder with a passphrase, a recovery code or the keyring, and responds with the setup status.

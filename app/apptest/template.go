@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -22,14 +23,14 @@ type templateEntry struct {
 	content []byte
 }
 
-// templates maps options to their *template.
+// templates maps the text of options to their *template.
 var templates sync.Map
 
 // cloneTemplate returns a temporary data folder with a ready-made test site for the options o. The site is created once for each set
 // of options and then copied, which is faster than creating one for every test.
 func cloneTemplate(t testing.TB, o options) string {
 	t.Helper()
-	shared, _ := templates.LoadOrStore(o, &template{})
+	shared, _ := templates.LoadOrStore(fmt.Sprint(o), &template{})
 	folder := t.TempDir()
 	for _, entry := range shared.(*template).load(t, o) {
 		var err error

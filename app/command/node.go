@@ -80,6 +80,7 @@ func addNodeFlags(e *environment, c *cobra.Command) *nodeOptions {
 	)
 	addZoneFlag(e, c, &o.site.Zone)
 	addCurrencyFlag(e, c, &o.site.Currency)
+	addModulesFlag(e, c, &o.site.Modules)
 	e.stringFlag(c, &o.invite, "join", i18n.T("command.nodeJoinFlag", "invitation with which to join a cluster"))
 	addDeviceNameFlag(e, c, &o.site.Device)
 	addEncryptFlag(e, c, &o.site.Encrypt)

@@ -27,6 +27,7 @@ import (
 func (e *environment) initCommand() *cobra.Command {
 	var organisation, site, name, person, device, language, zone, currency, keyFile string
 	var starter, sample bool
+	var modules []string
 	var tickets, seed uint32
 	c := &cobra.Command{
 		Use: "init", Short: e.text(i18n.T("command.initShort", "Create an organisation with its first site on this device")), Args: noArgs,
@@ -39,7 +40,7 @@ func (e *environment) initCommand() *cobra.Command {
 				err := conn.call(c.Context(), http.MethodPost, "/setup/site", e.withEncryptionChoice(map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample,
 					"language": language, "tickets": tickets, "seed": seed, "zone": zone, "currency": currency,
-					"organisation": organisation,
+					"organisation": organisation, "modules": modules,
 				}), &setup)
 				if err != nil {
 					return err
@@ -85,6 +86,7 @@ func (e *environment) initCommand() *cobra.Command {
 	)
 	addZoneFlag(e, c, &zone)
 	addCurrencyFlag(e, c, &currency)
+	addModulesFlag(e, c, &modules)
 	e.boolFlag(c, &starter, "starter", i18n.T("command.starterFlag", "add the starter pack of services, teams and articles"))
 	e.boolFlag(c, &sample, "sample", i18n.T(
 		"command.sampleFlag", "add sample data to explore: people, tickets, and a problem with its workaround; includes the starter pack",
@@ -102,6 +104,13 @@ func (e *environment) initCommand() *cobra.Command {
 	addDesktopEncryptFlag(e, c)
 	addRecoveryKeyFileFlag(e, c, &keyFile)
 	return c
+}
+
+// addModulesFlag adds --modules, which chooses what a new organisation's interface shows.
+func addModulesFlag(e *environment, c *cobra.Command, modules *[]string) {
+	c.Flags().StringSliceVar(modules, "modules", nil, e.text(i18n.T(
+		"command.modulesFlag", "modules that a new organisation sees, or all (default: assets, knowledge, continuity)",
+	)))
 }
 
 // namesUser reports whether an invitation or the --person flag says who joins. Their name may equal that of the device.

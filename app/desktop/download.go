@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net/http"
 	"net/url"
@@ -79,7 +80,7 @@ func (w *Window) download(address, target string) error {
 		return writeFault(err, target)
 	}
 	defer os.Remove(file.Name()) // already renamed, or useless
-	answer := &fileWriter{file: file, head: http.Header{}}
+	answer := &fileWriter{file: file, name: file.Name(), head: http.Header{}}
 	answer.serve(w.handler, request)
 	err = answer.failure(op)
 	if err == nil {
@@ -111,7 +112,8 @@ func writeFault(err error, target string) error {
 
 // fileWriter is an http.ResponseWriter that writes a successful response to a file and buffers an error response.
 type fileWriter struct {
-	file      *os.File
+	file      io.Writer
+	name      string // of the file
 	head      http.Header
 	status    int
 	writeErr  error // the file could not be written, or the response was cut short
@@ -155,7 +157,7 @@ func (f *fileWriter) Write(p []byte) (int, error) {
 // failure returns what went wrong, with the API's own message if there is one.
 func (f *fileWriter) failure(op string) error {
 	if f.writeErr != nil {
-		return writeFault(f.writeErr, f.file.Name())
+		return writeFault(f.writeErr, f.name)
 	}
 	if f.status == 0 || f.status == http.StatusOK {
 		return nil

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net/http"
 	"net/url"
@@ -123,6 +124,24 @@ func (w *Window) OpenLink(address string) error {
 		}
 		return fault.Wrap(w.shell.browse(withoutMailAttachments(address)), fault.Unavailable, op,
 			i18n.T("desktop.linkFailed", "The link could not be opened. Choose a default browser or email program in the system settings."))
+	})
+}
+
+// OpenLinkButton opens the address of a link button in the system's program for it, if an administrator has allowed its scheme.
+func (w *Window) OpenLinkButton(address string) error {
+	const op = "desktop.OpenLinkButton"
+	return recoverAsFault(op, func() error {
+		request, err := http.NewRequest(http.MethodGet, "/api/v1/link-buttons/check?address="+url.QueryEscape(address), nil)
+		if err != nil {
+			return err
+		}
+		answer := &fileWriter{file: io.Discard, head: http.Header{}}
+		answer.serve(w.handler, request)
+		if err := answer.failure(op); err != nil {
+			return err
+		}
+		return fault.Wrap(w.shell.browse(withoutMailAttachments(address)), fault.Unavailable, op,
+			i18n.T("desktop.linkButtonFailed", "The link could not be opened. Install the program that it is meant for."))
 	})
 }
 

@@ -99,6 +99,8 @@ type Program struct {
 	// spacesToErase is set while leaveTeams reopens the site.
 	spacesToErase atomic.Pointer[[]record.Space]
 	installer     *selfupdate.Installer
+	sample        atomic.Pointer[Program] // see OpenSample
+	isSample      bool
 
 	mu       sync.Mutex  // held while the site is opened or closed
 	site     *activeSite // nil before the first run is done
@@ -239,7 +241,7 @@ func (p *Program) openFolder(ctx context.Context) error {
 		if err := p.upgradeAndLoadDevice(ctx); err != nil {
 			return err
 		}
-		return p.checkWritable()
+		return cmp.Or(p.checkWritable(), p.removeSampleFolder())
 	}
 	if p.config.BeforeSite != nil {
 		p.config.BeforeSite(p.prefs)
@@ -334,7 +336,7 @@ func (p *Program) Close() error {
 	if lost := p.drafts.WriteUnsaved(); lost > 0 {
 		p.config.Log.Warn("drafts could not be written and are lost", "count", lost)
 	}
-	err := p.closeSite()
+	err := errors.Join(p.DiscardSample(), p.closeSite())
 	p.closing.Wait()
 	return err
 }
@@ -352,7 +354,7 @@ func (p *Program) closeSite() error {
 }
 
 // Handler returns the HTTP API.
-func (p *Program) Handler() http.Handler { return p.handler }
+func (p *Program) Handler() http.Handler { return http.HandlerFunc(p.serveAPI) }
 
 // Services returns the services of this device's site, or nil while no site is open, as before the first run or while the folder is locked.
 func (p *Program) Services() *site.Services {

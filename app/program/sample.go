@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/sample"
 	"holdfast/backend/site"
+	"holdfast/backend/site/storewatch"
 )
 
 // maxUncommittedSampleBatches limits the batches of sample history that wait to be committed.
@@ -29,6 +30,7 @@ func (s *activeSite) addSampleHistory(ctx context.Context, options site.SiteOpti
 	}
 	past := sample.Past{
 		Tickets: options.Tickets, Seed: uint64(options.Seed), Language: options.Language, Now: s.program.config.Wall().In(s.zone()),
+		Today: options.Today,
 	}
 	err := sample.GeneratePast(s.desk, s.actor(), past, func(drafts []record.Draft) error {
 		edits, err := s.store.Append(ctx, drafts...)
@@ -44,6 +46,9 @@ func (s *activeSite) addSampleHistory(ctx context.Context, options site.SiteOpti
 	if err == nil {
 		err = await(0)
 	}
+	if err == nil && options.Today {
+		err = s.addSampleConflict(ctx, options.Language)
+	}
 	if err == nil {
 		err = s.metricCache.Update(ctx)
 	}
@@ -51,6 +56,23 @@ func (s *activeSite) addSampleHistory(ctx context.Context, options site.SiteOpti
 		return err
 	}
 	return s.store.VerifyNewTables(ctx) // otherwise the next start would verify it while the user waits
+}
+
+// addSampleConflict saves the sample's edit that comes too late, and waits until the leader has parked it.
+func (s *activeSite) addSampleConflict(ctx context.Context, language string) error {
+	s.feed.CatchUp(ctx)
+	draft, err := sample.LateEdit(s.desk, s.actor(), language)
+	if err != nil {
+		return err
+	}
+	edits, err := s.store.Append(ctx, draft)
+	if err != nil {
+		return err
+	}
+	return storewatch.Until(ctx, s.store, func() (bool, error) {
+		_, isDecided := s.store.Outcome(edits[0])
+		return isDecided, nil
+	})
 }
 
 // finishSample lets the areas add what they compute from the sample organisation's records, and waits until that is committed.

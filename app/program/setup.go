@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
 	"holdfast/backend/desk/membership"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/sample"
 	"holdfast/backend/service/sla"
 	"holdfast/backend/site"
@@ -35,6 +37,9 @@ func (p *Program) CreateSite(ctx context.Context, options site.SiteOptions) (rec
 	}
 	founding, err := p.newFounding(options)
 	if err != nil {
+		return "", err
+	}
+	if options.Modules, err = parseModules(options.Modules); err != nil {
 		return "", err
 	}
 	authority, membership, err := enrol.CreateCluster(p.folder.Device, enrol.ClusterSpec{
@@ -74,6 +79,23 @@ func (p *Program) CreateSite(ctx context.Context, options site.SiteOptions) (rec
 		err = p.site.finishSample(context.WithoutCancel(ctx))
 	}
 	return recoveryCode, err
+}
+
+// parseModules returns the keys of the modules that somebody chose for a new organisation, who may have said "all".
+func parseModules(chosen []string) ([]string, error) {
+	known := itsm.ConfigSchema().ModuleKeys()
+	if slices.Equal(chosen, []string{"all"}) {
+		return known, nil
+	}
+	for _, key := range chosen {
+		if !slices.Contains(known, key) {
+			return nil, fault.New(fault.Invalid, "program.CreateSite", i18n.T(
+				"program.unknownModule", "There is no module “{{.key}}”. Choose “all”, or some of these: {{.known}}.",
+				"key", key, "known", strings.Join(known, ", "),
+			))
+		}
+	}
+	return chosen, nil
 }
 
 // foundingTimeout limits how long a new site's first records may take to be committed. It is generous, because giving up leaves an

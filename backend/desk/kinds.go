@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"holdfast/backend/engine/cannedresponse"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
@@ -17,7 +18,9 @@ import (
 // keeps about itself and its configuration.
 func BuiltIn() Module {
 	return Module{
-		Kinds:     slices.Concat(identity.Kinds(), clusterrecovery.Kinds(), savedview.Kinds(), task.Kinds(), repositoryKinds()),
+		Kinds: slices.Concat(
+			identity.Kinds(), clusterrecovery.Kinds(), savedview.Kinds(), cannedresponse.Kinds(), task.Kinds(), repositoryKinds(),
+		),
 		Workflows: task.Workflows(),
 		Rules: map[string]KindRules{
 			task.Task: {Cascade: openSuccessors, Together: []string{trait.FieldAssignee, trait.FieldStart, trait.FieldEnd}},

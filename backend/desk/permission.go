@@ -5,6 +5,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
+	"holdfast/backend/engine/cannedresponse"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/policy"
@@ -122,7 +123,7 @@ func (d *Desk) permissionForField(kind, action string, m *record.Mutation, creat
 		return policy.ConfigPublish
 	case rules.IsTicket:
 		return d.ticketPermission(kind, m, creating)
-	case kind == identity.Location, kind == savedview.View:
+	case kind == identity.Location, kind == savedview.View, kind == cannedresponse.Kind:
 		return policy.TicketEdit
 
 	case kind == identity.Person && m.Field == identity.FieldRoles:

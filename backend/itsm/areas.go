@@ -18,6 +18,7 @@ import (
 	financemodule "holdfast/backend/itsm/finance/module"
 	governancemodule "holdfast/backend/itsm/governance/module"
 	knowledgemodule "holdfast/backend/itsm/knowledge/module"
+	linkbuttonmodule "holdfast/backend/itsm/linkbutton/module"
 	mailmodule "holdfast/backend/itsm/mail/module"
 	maintenancemodule "holdfast/backend/itsm/maintenance/module"
 	migrationmodule "holdfast/backend/itsm/migration/module"
@@ -67,5 +68,6 @@ var areas = sync.OnceValue(func() []area.Module {
 		financemodule.Module(),
 		routingmodule.Module(),
 		branchmodule.Module(),
+		linkbuttonmodule.Module(),
 	}, trialAreas()...)
 })

@@ -28,6 +28,7 @@ func buildConfigSchema() *config.Schema {
 		Kinds:                kinds,
 		Workflows:            Workflows(),
 		Metrics:              Metrics(),
+		Modules:              modules,
 		Actions:              desk.Actions(kinds),
 		ApproverPeers:        map[string]config.ApproverPeers{change.Change: changeManagers, release.Release: changeManagers},
 		DefaultApprovals:     map[string]func() *approval.Policy{},

@@ -10,6 +10,7 @@ import (
 	"holdfast/backend/core/i18n"
 	"holdfast/backend/core/money"
 	"holdfast/backend/desk"
+	"holdfast/backend/engine/cannedresponse"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
@@ -137,7 +138,7 @@ func ListCannedResponses(ctx context.Context, r *ReadContext, state *record.Stat
 	if !known {
 		return all, nil
 	}
-	for _, reply := range BuildCannedResponses(r.Services, state.Kind) {
+	for _, reply := range slices.Concat(savedCannedResponses(r), BuildCannedResponses(r.Services, state.Kind)) {
 		omission := reply.Denominate(r.Services, kind, state)
 		currency := cmp.Or(reply.Fields[record.FieldCurrency], r.Desk.CurrencyFor(state))
 		reply.Text = automation.ExpandInMarkdown(reply.Text, resolve)
@@ -148,4 +149,19 @@ func ListCannedResponses(ctx context.Context, r *ReadContext, state *record.Stat
 		all.Replies = append(all.Replies, reply)
 	}
 	return all, nil
+}
+
+// savedCannedResponses returns those that the reader has saved for themselves, and those of their teams.
+func savedCannedResponses(r *ReadContext) (responses []CannedResponse) {
+	teams := r.Cache.TeamsOf(r.Actor.Person)
+	for _, state := range r.Cache.Find(cannedresponse.Kind, nil) {
+		isOfTeam := func(team *record.State) bool { return team.ID == state.Ref(trait.FieldTeam) }
+		if state.Created.Author == r.Actor.Person || slices.ContainsFunc(teams, isOfTeam) {
+			responses = append(responses, CannedResponse{
+				Key: state.ID.String(), Label: state.Text(trait.FieldTitle), Text: state.Text(cannedresponse.FieldText),
+				Note: state.Shown(cannedresponse.FieldNote).AsFlag(), Changes: []MutationRequest{},
+			})
+		}
+	}
+	return responses
 }

@@ -246,6 +246,8 @@ type Meta struct {
 	Subcategories map[string][]string `json:"subcategories,omitempty" doc:"the names of the subcategories of tickets, by category key"`
 
 	MissingSites MissingSites `json:"missingSites,omitempty" doc:"the sites that this device does not sync"`
+
+	HiddenModules HiddenModules `json:"hiddenModules,omitzero"`
 }
 
 // GetMeta returns what a client needs to show and edit records: every kind with its fields and choices, and the sites.
@@ -262,7 +264,7 @@ func GetMeta(_ context.Context, r *ReadContext) (Meta, error) {
 			meta.Subcategories[category.Key] = category.Subcategories
 		}
 	}
-	meta.Sites, meta.MissingSites = r.SiteNames(), r.MissingSites()
+	meta.Sites, meta.MissingSites, meta.HiddenModules = r.SiteNames(), r.MissingSites(), hiddenModules(r)
 	return meta, nil
 }
 

@@ -158,7 +158,7 @@ func VacancyChecks(r *ReadContext) []Check {
 	}
 	return []Check{{Name: "successor_needed", Count: count, Sentence: i18n.T(
 		"retirement.check",
-		"Archived records or inactive people that are still in use: {{.count}}. Choose their successors under Sync → Health.",
+		"Archived records or inactive people that are still in use: {{.count}}. Choose their successors under Administration → Health.",
 		"count", count,
 	)}}
 }

@@ -32,6 +32,10 @@ type SiteOptions struct {
 	Starter, Sample    bool
 	Tickets            int    // if positive, generate the sample organisation with this many past tickets
 	Seed               uint32 // the random seed of those tickets
+	// Today adds a busy day to those tickets.
+	Today bool
+	// Modules are the modules to switch on, or "all". If it is nil, each keeps its default.
+	Modules []string
 	// Encrypt requires an encrypted data folder, and NoEncryption declines one. With neither, a desktop is encrypted if it can be.
 	Encrypt, NoEncryption bool
 	// Passphrase unlocks the encrypted folder. If it is empty, the system keyring or the environment's passphrase is used.

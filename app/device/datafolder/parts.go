@@ -17,9 +17,12 @@ var siteParts = []string{
 	"restore-unfinished", "search", "upgrade", "store", "device",
 }
 
+// SampleFolder holds the sample organisation while somebody explores it.
+const SampleFolder = "holdfast-sample"
+
 // programParts are the other entries that Holdfast creates. They hold nothing from a site's records, and outlast a wipe.
 var programParts = []string{
-	"control.sock", "logs", "release", "settings.json", "update-keys.json", "update-packages", WebViewFolder, "wiped.json",
+	"control.sock", "logs", "release", SampleFolder, "settings.json", "update-keys.json", "update-packages", WebViewFolder, "wiped.json",
 }
 
 // setAsidePattern matches the timestamped folders that a recovery, a rejoin, a rollback or the addition of nodes has set aside.

@@ -112,6 +112,7 @@ func (p *portal) pageHandler(level clearance, handle func(*visit) error) http.Ha
 		w.Header().Set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 		w.Header().Set("Referrer-Policy", "same-origin")
+		w.Header().Set(access.PortalHeader, "1")
 		w.Header().Set("Cache-Control", "no-store")
 		v, err := p.newVisit(w, r)
 		if err != nil {

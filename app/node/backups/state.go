@@ -63,7 +63,7 @@ func (s state) target() (Target, error) {
 
 // NotScheduled says that a device has no schedule.
 var NotScheduled = i18n.T(
-	"backup.notScheduled", "No backups are scheduled on this device. Set them up on the Sync screen or with holdfast backups schedule.",
+	"backup.notScheduled", "No backups are scheduled on this device. Set them up under Administration → Backups or with holdfast backups schedule.",
 )
 
 var unreadableSchedule = i18n.T(

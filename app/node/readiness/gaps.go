@@ -20,7 +20,7 @@ func recordGap(code string, about *site.Ref, problem, fix i18n.Text) ReadinessGa
 
 var reconnectFix = i18n.T(
 	"readiness.reconnectFix",
-	"Start Holdfast on that device, turn off “Work offline” and let it sync. If it is no longer in use, revoke it under Sync → Devices.",
+	"Start Holdfast on that device, turn off “Work offline” and let it sync. If it is no longer in use, revoke it under Administration → Devices.",
 )
 
 func noReportGap(device *observed) ReadinessGap {
@@ -94,7 +94,7 @@ func contactGap(to *observed, result cluster.ProbeResult, sources []string, addr
 	case cluster.NoAddress:
 		return deviceGap("no_address", to, problem, i18n.T(
 			"readiness.noAddressFix",
-			"Its address is not known there. Under Sync → Devices, add its site to those devices, and let all of them sync.",
+			"Its address is not known there. Under Administration → Devices, add its site to those devices, and let all of them sync.",
 		))
 	case cluster.Refused:
 		return deviceGap("refused", to, problem, i18n.T(
@@ -111,7 +111,7 @@ func contactGap(to *observed, result cluster.ProbeResult, sources []string, addr
 func noDeviceGap(person *site.Ref) ReadinessGap {
 	gap := recordGap("no_device", person,
 		i18n.T("readiness.noDevice", "{{.person}} has no device with Holdfast.", "person", person.Title),
-		i18n.T("readiness.noDeviceFix", "Invite a laptop for this person under Sync → Invitations, or give the duty to somebody else."),
+		i18n.T("readiness.noDeviceFix", "Invite a laptop for this person under Administration → Invitations, or give the duty to somebody else."),
 	)
 	gap.Record = nil
 	return gap

@@ -91,6 +91,8 @@ type Configuration struct {
 
 	schema   *Schema
 	sections map[string]any // the value of each Section, by its name
+
+	moduleSettings map[string]bool // see Modules
 }
 
 // Category is one entry of the tree of categories.

@@ -83,6 +83,7 @@ func (s *Schema) loadPartly(tree Tree) (*Configuration, []Problem) {
 	l.applyDefaultApprovals()
 	l.loadEach(fileLetterhead, l.loadLetterhead)
 	l.loadEach(fileExports, l.loadExports)
+	l.loadEach(fileModules, l.loadModules)
 	l.loadEach(fileSignIn, l.loadSignIn)
 	l.loadAutomationRules()
 	l.loadEach(filesRecurring, l.loadRecurring)

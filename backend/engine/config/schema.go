@@ -30,6 +30,8 @@ type Schema struct {
 	DefaultRecurringKind string
 	// Metrics are those that dashboards and reports may show.
 	Metrics metrics.Catalogue
+	// Modules are the parts of the product that can be switched off.
+	Modules []Module
 	// Sections are the areas' own files.
 	Sections []Section
 

@@ -157,6 +157,7 @@ func (s *Schema) engineFiles() []FileShape {
 			260,
 		},
 		{fileExports, i18n.T("config.aboutExports", "Whether exports and audit packs need a permission."), false, exportsShape(), 87},
+		{fileModules, i18n.T("config.aboutModules", "The modules that the interface shows."), false, s.modulesShape(), 86},
 		{fileSignIn, i18n.T("config.aboutSignIn", "When people sign in on desktops, and when those lock."), false, signInShape(), 265},
 		{
 			filesAutomation, i18n.T("config.aboutAutomation", "An automation rule that runs when something happens to a record."), false,

@@ -36,6 +36,9 @@ func portalKind() record.Kind {
 // PortalPath is the URL path at which a gateway serves the portal.
 const PortalPath = "/portal/"
 
+// PortalHeader marks the portal's pages, which tells them from those of another server at its address.
+const PortalHeader = "Holdfast-Portal"
+
 // PortalAddress returns a portal's public URL, ending in PortalPath, or "" if no valid address is set.
 func PortalAddress(portal *record.State) string {
 	written := portal.Text(connection.FieldURL)

@@ -46,7 +46,7 @@ type Module struct {
 	Metrics []*metrics.Metric
 
 	// Sample holds the area's part of the sample organisation: its last days in sample/*.yaml, and the events of its three-year
-	// history in sample/past/*.yaml. The files of all areas are read in the order of their names.
+	// history in sample/past/*.yaml, and a busy day in sample/today/*.yaml. The files of all areas are read in the order of their names.
 	Sample fs.FS
 
 	// FinishSample saves what has to be computed from the sample organisation's records, once they are committed. It returns its edits.

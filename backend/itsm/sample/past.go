@@ -21,6 +21,7 @@ type Past struct {
 	Seed     uint64
 	Language string
 	Now      time.Time
+	Today    bool // adds the busy day in sample/today
 }
 
 // pastBatch is how many edits are saved at a time.
@@ -40,6 +41,13 @@ func GeneratePast(d *desk.Desk, actor desk.Actor, past Past, save func([]record.
 	events, eventsErr := readRecords("sample/past/*.yaml")
 	if err := errors.Join(storyErr, eventsErr, yaml.UnmarshalWithOptions(pastVocabulary, &c.words, yaml.Strict())); err != nil {
 		return err
+	}
+	if past.Today {
+		today, err := readRecords("sample/today/*.yaml")
+		if err != nil {
+			return err
+		}
+		events = append(events, today...)
 	}
 	// People come before the records that refer to them, and the recent days after the earlier years, so that numbers rise with time.
 	var first []sampleRecord

@@ -38,6 +38,11 @@ type sampleRecord struct {
 	Fields yaml.MapSlice
 	Links  map[string][]string // meaning -> keys of records
 	Then   []sampleStep
+	// Unread are notes that arrive now, and so appear in the inbox, which leaves out what was imported.
+	Unread []struct {
+		By   string
+		Note any
+	}
 }
 
 // sampleStep is a later edit of a sample record.
@@ -188,6 +193,14 @@ func (s *sampler) addRecord(r *sampleRecord) error {
 		space = record.SiteSpace(site)
 	}
 	s.drafts = append(s.drafts, record.Draft{Space: space, Author: s.actor.Person, Action: desk.ActionImport, Mutations: t.mutations})
+	for _, unread := range r.Unread {
+		note := recordBuilder{sampler: s, kind: kind, id: id}
+		author, err := s.lookupID(unread.By)
+		if err := cmp.Or(err, note.appendText(trait.FieldNotes, fmt.Sprint(s.localise(unread.Note)))); err != nil {
+			return err
+		}
+		s.drafts = append(s.drafts, record.Draft{Space: space, Author: author, Action: "note", Mutations: note.mutations})
+	}
 	return nil
 }
 
@@ -338,8 +351,8 @@ func (b *recordBuilder) set(op record.Op, field record.Definition, raw any) erro
 // stepTime is the value of a date field that stands for the time of the edit that sets it.
 const stepTime = "then"
 
-// parseValue parses a value by its field's type. A date is a number of days from today, such as -400 or "3 12:30", and an amount is
-// written 1249.00.
+// parseValue parses a value by its field's type. A date is a number of days from today, such as -400 or "3 12:30", or a duration from now,
+// such as -90m. An amount is written 1249.00.
 func (b *recordBuilder) parseValue(field record.Definition, word string) (record.Value, error) {
 	switch field.Type {
 	case record.TypeRef:
@@ -348,6 +361,9 @@ func (b *recordBuilder) parseValue(field record.Definition, word string) (record
 	case record.TypeInstant:
 		if word == stepTime {
 			return record.Instant(b.on), nil
+		}
+		if span, err := time.ParseDuration(word); err == nil && span != 0 {
+			return record.Instant(clock.At(b.now.Add(span))), nil
 		}
 		at, err := b.parseDay(word)
 		return record.Instant(clock.At(at)), err

@@ -91,6 +91,8 @@ func (q *Query) ChosenStatistic() string {
 		return Percentile
 	case q.Event == Acknowledged:
 		return cmp.Or(q.Statistic, Mean)
+	case q.Event == Downtime:
+		return cmp.Or(q.Statistic, Sum)
 	}
 	return cmp.Or(q.Statistic, Median)
 }

@@ -1,6 +1,8 @@
 package metrics
 
 import (
+	"slices"
+
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/i18n"
 )
@@ -64,17 +66,16 @@ func DefaultDashboards() []Dashboard {
 	mine, critical := []string{"assignee=me"}, []string{"priority=1"}
 	return []Dashboard{
 		{Key: "my-day", Label: "My day", Period: "7d", Tiles: []Tile{
-			{Figure: "due_today", By: "clock", Where: mine},
-			{Figure: "backlog", By: "age", Where: mine},
+			{Figure: "backlog", By: "priority", Where: mine},
 			{Figure: "backlog", By: "priority", Where: []string{"assignee=-"}},
-			{Figure: "resolved", By: "time", Where: mine},
-			{Figure: "sla", By: "clock", Where: mine},
-			{Figure: "satisfaction", By: "mark", Where: mine},
+			{Figure: "backlog", By: "team"},
+			{Figure: "created", By: "time", With: "resolved", Width: 2},
+			{Figure: "created", By: "category"},
 		}},
 		{Key: "team-lead", Label: "Team lead", Period: "30d", Tiles: []Tile{
 			{Figure: "created", By: "time", With: "resolved", Width: 2},
 			{Figure: "due_today", By: "team"},
-			{Figure: "backlog", By: "team,age"},
+			{Figure: "backlog", By: "age"},
 			{Figure: "backlog", By: "assignee"},
 			{Figure: "sla", By: "team", Compare: true},
 			{Figure: "mtta", By: "priority"},
@@ -86,8 +87,8 @@ func DefaultDashboards() []Dashboard {
 		}},
 		{Key: "service-owner", Label: "Service owner", Period: "90d", Tiles: []Tile{
 			{Figure: "sla", By: "time,clock", Width: 2},
-			{Figure: "availability", By: "service"},
-			{Figure: "created", By: "category,priority"},
+			{Figure: totalDowntime, By: "service"},
+			{Figure: "created", By: "category"},
 			{Figure: "resolution", By: "priority", Compare: true},
 			{Figure: "mttr", By: "service"},
 			{Figure: "mtbf", By: "service"},
@@ -99,21 +100,37 @@ func DefaultDashboards() []Dashboard {
 			{Figure: "created", By: "time", With: "resolved"},
 			{Figure: "backlog", By: "time"},
 			{Figure: "resolution", By: "time"},
-			{Figure: "availability", By: "service"},
+			{Figure: totalDowntime, By: "service"},
 			{Figure: "cost", By: "service"},
 			{Figure: "satisfaction", By: "mark"},
 			{Figure: "nps", By: "mark"},
 			{Figure: "change_success", By: "time"},
 		}},
 		{Key: "continuity", Label: "Continuity", Period: "90d", Tiles: []Tile{
-			{Figure: "availability", By: "time", Width: 2},
-			{Figure: "availability", By: "service"},
+			{Figure: totalDowntime, By: "time", Width: 2},
+			{Figure: totalDowntime, By: "service"},
 			{Figure: "mttr", By: "service"},
-			{Figure: "mtbf", By: "service"},
+			{Figure: "availability", By: "time"},
 			{Figure: "performance", By: "service"},
 			{Figure: "created", By: "time", With: "resolved", Where: critical},
 			{Figure: "resolution", By: "service", Where: critical},
 			{Figure: "backlog", By: "service", Where: critical},
 		}},
 	}
+}
+
+// DefaultDashboardOf returns the key of the built-in dashboard that suits the most senior of somebody's roles.
+func DefaultDashboardOf(roles []string) string {
+	has := func(keys ...string) bool {
+		return slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(roles, key) })
+	}
+	switch {
+	case has("administrator", "service-manager"):
+		return "team-lead"
+	case has("service-owner", "change-manager"):
+		return "service-owner"
+	case has("finance", "auditor"):
+		return "management"
+	}
+	return "my-day"
 }

@@ -48,6 +48,9 @@ func withTicketDimensions(own Dimension) []Dimension {
 	return append([]Dimension{own}, ticketDimensions...)
 }
 
+// totalDowntime names the metric that adds up downtime, which the others divide.
+const totalDowntime = "downtime"
+
 var standardMetrics = []*Metric{
 	{"created", i18n.T("metrics.created", "Created"), Count, Created, 0, ticketDimensions,
 		i18n.T("metrics.createdDefinition", "Incidents and requests that were opened in the period.")},
@@ -119,6 +122,8 @@ var standardMetrics = []*Metric{
 			"metrics.availabilityDefinition",
 			"Share of a service's agreed hours, excluding announced maintenance, in which neither the service nor any of its dependencies was down.",
 		)},
+	{totalDowntime, i18n.T("metrics.downtime", "Downtime"), Minutes, Downtime, LowerIsBetter, serviceDimensions,
+		i18n.T("metrics.downtimeDefinition", "The time within a service's agreed hours in which it or one of its dependencies was down.")},
 	{"mttr", i18n.T("metrics.mttr", "Mean time to restore service (MTTR)"), Minutes, Downtime, LowerIsBetter, serviceDimensions,
 		i18n.T(
 			"metrics.mttrDefinition",
@@ -209,7 +214,11 @@ func (m *Metric) IsDistinct() bool { return m.Event == Listed && m.Name == Disti
 func (m *Metric) IsSurvey() bool { return m.Event == Rated || m.Event == Recommended }
 
 // IsPerFailure reports whether the metric divides a time by the number of service failures.
-func (m *Metric) IsPerFailure() bool { return m.Event == Downtime || m.Event == OperatingTime }
+func (m *Metric) IsPerFailure() bool {
+	return m.Event == Downtime && m.Name != totalDowntime || m.Event == OperatingTime
+}
 
 // IsFromOutages reports whether the metric is computed from the outages of services.
-func (m *Metric) IsFromOutages() bool { return m.Event == Uptime || m.IsPerFailure() }
+func (m *Metric) IsFromOutages() bool {
+	return m.Event == Uptime || m.Event == Downtime || m.Event == OperatingTime
+}

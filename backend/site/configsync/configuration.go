@@ -214,6 +214,11 @@ func (se *Service) PublishStarter(ctx context.Context, options site.SiteOptions,
 	if err := config.NameOrganisation(tree, options.Organisation); err != nil {
 		return err
 	}
+	if options.Modules != nil {
+		if err := se.env.Schema.ChooseModules(tree, options.Modules); err != nil {
+			return err
+		}
+	}
 	se.isFounding.Store(true)
 	defer se.isFounding.Store(false)
 	if err := se.replaceDraft(ctx, tree, message); err != nil {

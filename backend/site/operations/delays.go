@@ -122,7 +122,7 @@ func genericCapabilities(r *Backlog) []site.Capability {
 		admission.Sentence = i18n.T(
 			"api.cannotAdmitAnywhere",
 			"While the nodes are down, spare laptops can join this site only with the recovery key. "+
-				"To let a laptop invite them, edit it under Sync → Devices.",
+				"To let a laptop invite them, edit it under Administration → Devices.",
 		)
 	}
 	if len(admitting) > 0 {

@@ -98,7 +98,7 @@ func (v *Jobs) Checks() (checks []site.Check) {
 	for _, result := range allJobs(v) {
 		if result.Failures > jobFailuresTolerated {
 			checks = append(checks, site.Check{Name: "background_job", About: result.Name, Count: result.Failures, Sentence: i18n.T(
-				"jobs.failing", "The background job “{{.job}}” keeps failing. An administrator finds the cause under Sync → Health.",
+				"jobs.failing", "The background job “{{.job}}” keeps failing. An administrator finds the cause under Administration → Health.",
 				"job", result.Label,
 			)})
 		}

@@ -13,6 +13,7 @@ func Module() web.Module { return web.Module{Routes: register, Classes: routeCla
 
 // routeClasses says who may call each of these routes.
 var routeClasses = web.RouteClasses{
+	web.LocalOnly: {"check-portal"},
 	web.ForBrowser: {
 		"list-sign-in-methods", "create-setup-link", "list-phones", "create-pairing-link", "list-leaver-credentials",
 		"settle-leaver-credential",
@@ -45,6 +46,10 @@ func register(router *web.Router, s *web.Server) {
 	web.Handle(
 		router, http.MethodPost, "/people/{id}/pairing-link", "create-pairing-link",
 		"Create a single-use link with which a person pairs a phone", web.WithID(s, accessservice.CreatePairingLink),
+	)
+	web.Handle(
+		router, http.MethodGet, "/portal-status", "check-portal", "Check whether this device reaches the portal at its public address",
+		web.WithoutInput(s, accessservice.CheckPortal),
 	)
 	web.HandlePhoneData(router, "pairing", "Get this phone's name and the end of its session", accessservice.OwnPairing)
 }

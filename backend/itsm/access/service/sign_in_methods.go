@@ -174,7 +174,7 @@ func leaverCredentialChecks(r *site.ReadContext) []site.Check {
 	}
 	return []site.Check{{Name: "leaver_credentials", Count: len(list.Credentials), Sentence: i18n.T(
 		"integration.checkLeaverCredentials",
-		"Credentials in use that inactive people issued: {{.count}}. Adopt or revoke them under Sync → Health.",
+		"Credentials in use that inactive people issued: {{.count}}. Adopt or revoke them under Administration → Health.",
 		"count", len(list.Credentials),
 	)}}
 }

@@ -22,6 +22,7 @@ import (
 // DashboardList lists the dashboards for the user's roles, or all of them if the user may publish configuration.
 type DashboardList struct {
 	Dashboards []metrics.Dashboard `json:"dashboards"`
+	Default    string              `json:"default,omitempty" doc:"the key of the dashboard that suits the user's roles"`
 	BuiltIn    []string            `json:"builtIn" doc:"the keys of the dashboards that every site has"`
 	Stored     []string            `json:"stored" doc:"the keys of the dashboards that have a configuration file"`
 }
@@ -48,6 +49,7 @@ func ListDashboards(ctx context.Context, r *site.ReadContext, draft configedit.R
 		}
 	}
 	roles := cmp.Or(r.Cache.Get(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles)
+	list.Default = metrics.DefaultDashboardOf(roles)
 	for _, dashboard := range all {
 		if len(dashboard.Roles) == 0 || mayPublish ||
 			slices.ContainsFunc(dashboard.Roles, func(role string) bool { return slices.Contains(roles, role) }) {

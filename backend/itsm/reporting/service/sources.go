@@ -15,7 +15,8 @@ var commonSources = []string{
 
 // settingsKinds hold the program's own settings and bookkeeping, as do the kinds with trait.Privileged.
 var settingsKinds = []string{
-	"alert_rule", "category", "cluster", "device", "discovery_range", "invite", "month_close", "report", "report_comment", "repository",
+	"alert_rule", "canned_response", "category", "cluster", "device", "discovery_range", "invite", "month_close", "report",
+	"report_comment", "repository",
 	"retention_rule", "software_update", "view",
 }
 

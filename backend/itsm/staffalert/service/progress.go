@@ -214,14 +214,14 @@ func missingRecordReason(r *site.ReadContext, sender record.DeviceID, person *re
 		return i18n.T(
 			"staffAlert.senderLacksSite",
 			"The sending device “{{.device}}” lacks this person's record, which is stored at {{.site}}. Start an emergency sender that "+
-				"syncs that site, or add the site to the device under Sync → Devices.",
+				"syncs that site, or add the site to the device under Administration → Devices.",
 			"device", device, "site", r.SiteName(person.Space.Site()),
 		)
 	}
 	return i18n.T(
 		"staffAlert.senderLacksRecord",
 		"The sending device “{{.device}}” lacks this person's record. Start an emergency sender that syncs all sites, or add the missing "+
-			"sites to the device under Sync → Devices.",
+			"sites to the device under Administration → Devices.",
 		"device", device,
 	)
 }

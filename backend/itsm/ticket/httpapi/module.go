@@ -13,7 +13,7 @@ var routeClasses = web.RouteClasses{
 	web.ForBrowser: {
 		"convert-ticket", "split-ticket",
 		"answer-parts", "answer-survey", "config-effects", "list-attention", "list-clock-notices", "list-handovers", "list-jobs",
-		"list-parts", "list-places", "list-visits", "move-ticket", "note-ticket", "reply-ticket", "start-ticket", "survey",
+		"list-parts", "list-places", "list-ratings", "list-visits", "move-ticket", "note-ticket", "reply-ticket", "start-ticket", "survey",
 		"take-ticket", "visit-report", "dispatch-board", "send-ticket-email", "list-supplier-contacts", "undo-ticket-message",
 		"visit-calendar",
 	},

@@ -104,6 +104,10 @@ func register(router *web.Router, s *web.Server) {
 		web.WithID(s, ticketservice.GetSurvey),
 	)
 	web.Handle(
+		router, http.MethodGet, "/ratings", "list-ratings", "List the latest satisfaction ratings with their comments",
+		web.WithReadContext(s, ticketservice.ListRatings),
+	)
+	web.Handle(
 		router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating",
 		web.WithRecordAndBody(s, site.AnyKind, ticketservice.AnswerSurvey),
 	)

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"holdfast/backend/engine/cannedresponse"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/itsm/ticket"
 	"holdfast/backend/itsm/ticket/visit"
@@ -22,6 +23,8 @@ func Extension() site.Extension {
 			ticket.Request:  presenter,
 			task.Task:       {PhoneFields: []string{trait.FieldStatus}, PDFSection: PrintTimeSpent},
 			visit.Visit:     {PhoneFields: phoneVisitFields},
+
+			cannedresponse.Kind: {Needs: cannedresponse.Feature, HiddenFromSearch: true, HiddenFromActivity: true},
 		},
 		Fields: map[string]site.FieldOptions{
 			ticket.FieldChannel:     site.Internal,
