@@ -76,7 +76,8 @@ journey('screenshots of working offline', async ({ world }) => {
 
 for (const language of ['en', 'de'] as const) {
   journey(`screenshots of the manual: ${language}`, async ({ world }) => {
-    const { device } = await world.site('A', { tickets: 3000, language });
+    const { device } = await world.fresh('A');
+    await device.call('POST', `/setup/sample?language=${language}`);
     const { page } = await world.open(device, { locale: language === 'de' ? 'de-DE' : 'en-GB' });
     const newest = async (query: string) => {
       const { records } = await device.call<{ records: { id: string }[] }>('GET', `/records?limit=1&${query}`);
@@ -85,16 +86,10 @@ for (const language of ['en', 'de'] as const) {
       return id;
     };
     const ticket = await newest('kind=incident&filter=status:on_hold');
-    // The sample's messages count as read, which would leave the inbox empty.
-    const open = await device.call<{ records: { id: string }[] }>('GET', '/records?limit=6&kind=incident&view=open');
-    await device.call('POST', '/inbox/marks', {
-      as: 'unread',
-      records: open.records.map(({ id }) => ({ id, events: [] })),
-    });
     const paths = {
       'my-work': '/my-work',
       inbox: '/inbox',
-      invites: '/sync?tab=invites',
+      invites: '/administration/system?tab=invites',
       ticket: `/tickets/${ticket}`,
       tickets: '/tickets',
       'new-ticket': '/tickets/new',

@@ -27,7 +27,7 @@ async function apart(a: Desktop, b: Desktop, change: () => Promise<void>): Promi
 
 journey('a site warns until it has a backup, and shows a new recovery key once', async ({ world }) => {
   const { page, frame } = await world.site('A');
-  await frame.goTo('Sync');
+  await frame.goTo('Backups');
   const needs = page.getByRole('region', { name: 'Needs attention' });
   await expect(needs.getByRole('listitem')).toHaveCount(1);
   const facts = page.getByRole('region', { name: 'Backup and recovery' });
@@ -56,7 +56,7 @@ journey('a site warns until it has a backup, and shows a new recovery key once',
 journey('a desktop lists the nodes and whether they respond', async ({ world }) => {
   const node = await world.node();
   const { page, frame } = await world.joined('A', node, 'Ada Lovelace');
-  await frame.goTo('Sync');
+  await frame.goTo('Backups');
   const facts = page.getByRole('region', { name: 'Backup and recovery' });
   await expect(facts).toContainText('1 of 1 node reachable');
   await expect(facts).toContainText('None since this site was created');

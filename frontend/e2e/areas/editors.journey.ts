@@ -107,6 +107,7 @@ journey('text that is typed while a configuration file is being saved is kept', 
 journey('the letterhead is entered in a form', async ({ world }) => {
   const { page, frame, device } = await world.site('A');
   await frame.goTo('Configuration');
+  await page.getByRole('main').getByRole('link', { name: 'Branding' }).click();
   await page.getByRole('link', { name: /^Letterhead/ }).click();
   await page.getByRole('textbox', { name: 'Organisation name' }).fill('Harbour Logistics');
   await page.getByRole('textbox', { name: /^Address/ }).fill('Kai 3, Hamburg \n\n20457');

@@ -5,8 +5,7 @@ journey('an administrator revokes a stolen laptop, and its data is wiped at the 
   const node = await world.node();
   const a = await world.joined('A', node, 'Ada Lovelace');
   const b = await world.joined('B', node, 'Blaise Pascal');
-  await new Frame(a.page).goTo('Sync');
-  await a.page.getByRole('tab', { name: 'Devices' }).click();
+  await new Frame(a.page).goTo('Devices');
   const row = a.page.getByRole('table', { name: 'Devices' }).getByRole('row').filter({ hasText: 'Blaise Pascal' });
   await row.getByRole('button', { name: /^Revoke / }).click();
   const form = a.page.getByRole('dialog', { name: /^Revoke / });

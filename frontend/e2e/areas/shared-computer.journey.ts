@@ -52,7 +52,7 @@ journey('two people work on one computer while the node is down', async ({ world
   await expect(page.getByRole('button', { name: 'Change PIN' })).toBeVisible();
 
   // Ada, the administrator, adds herself from her laptop, which reaches Blaise's computer directly.
-  await open(a.page, '/sync?tab=devices');
+  await open(a.page, '/administration/system?tab=devices');
   await press(a.page, 'Users: Desktop B');
   await a.page.getByRole('combobox', { name: 'Person to add' }).fill('Ada');
   await a.page.getByRole('option', { name: ada }).click();
@@ -110,7 +110,7 @@ journey('two people work on one computer while the node is down', async ({ world
   await ticket.say('note', 'The patch is approved');
 
   // The program locks by itself, as after the idle time, while a dialog without a draft is open.
-  await open(page, '/sync?tab=devices');
+  await open(page, '/administration/system?tab=devices');
   await press(page, /^Edit.*Desktop B/);
   await page.getByRole('dialog').getByRole('textbox').first().fill('Crisis room');
   await b.device.call('POST', '/sign-in/lock', {});

@@ -48,7 +48,7 @@ journey('a ticket is moved to another site in full, and leaves a reference behin
   await expect(b.page.getByRole('complementary', { name: 'Properties' })).toContainText('Moved');
   await left.say('note', 'The caller rang again');
 
-  await new Frame(b.page).goTo('Sync');
+  await b.page.goto(new URL('/administration/system?tab=backups', b.page.url()).href);
   await expect(b.page.getByRole('region', { name: 'Backup and recovery' })).toContainText(
     'None since this site was created',
   );

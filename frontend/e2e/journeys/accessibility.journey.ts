@@ -42,14 +42,14 @@ const menu = (path: string, button: string | RegExp): Screenshot['show'] =>
 
 /** What opens above a screen. */
 const above = (ticket: string): Screenshot[] => [
-  { name: 'backup', show: opened('/sync', /^Back up now/) },
-  { name: 'recovery key', show: opened('/sync', 'Replace key') },
+  { name: 'backup', show: opened('/administration/system?tab=backups', /^Back up now/) },
+  { name: 'recovery key', show: opened('/administration/system?tab=backups', 'Replace key') },
   { name: 'export bundle', show: opened('/sync', 'Export bundle…') },
   { name: 'import bundle', show: opened('/sync', 'Import bundle…') },
-  { name: 'revoke', show: opened('/sync?tab=devices', /^Revoke /) },
-  { name: 'sites', show: opened('/sync?tab=devices', /^Edit name and sites of /) },
-  { name: 'nodes', show: showPath('/sync?tab=members') },
-  { name: 'node health', show: showPath('/sync?tab=health') },
+  { name: 'revoke', show: opened('/administration/system?tab=devices', /^Revoke /) },
+  { name: 'sites', show: opened('/administration/system?tab=devices', /^Edit name and sites of /) },
+  { name: 'nodes', show: showPath('/administration/system?tab=members') },
+  { name: 'node health', show: showPath('/administration/system?tab=health') },
   {
     name: 'chip',
     show: showPath('/my-work', async (page) => {

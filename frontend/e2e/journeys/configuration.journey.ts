@@ -43,3 +43,16 @@ journey(
     }).toPass({ timeout: 20_000 });
   },
 );
+
+journey('a module is switched off from its form, in one step', async ({ world }) => {
+  const { page, frame } = await world.site('A');
+  const problems = frame.sidebar.getByRole('link', { name: 'Problems' });
+  await frame.goTo('Modules');
+  await expect(problems).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Problems' }).click();
+  await expect(page.getByRole('region', { name: 'What changes' })).toContainText('Problems is switched off.');
+  await page.getByRole('button', { name: 'Publish now' }).click();
+  await expect(problems).toHaveCount(0);
+  await page.getByRole('main').getByRole('link', { name: 'History' }).click();
+  await expect(page.getByRole('main')).toContainText('Modules: Problems is switched off.');
+});

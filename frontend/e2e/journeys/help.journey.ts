@@ -6,8 +6,8 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
   const { page, frame } = await world.fresh('First');
   const heading = page.getByRole('heading', { level: 1 });
   const firstRun = new FirstRun(page);
-  await firstRun.startSite({ name: 'Lyon office', code: 'LYO', person: 'Ada Lovelace', sample: true });
-  await firstRun.goOn();
+  await firstRun.exploreSample();
+  await page.getByRole('button', { name: 'Take the tour' }).click();
 
   await journey.step('Enter leads through the tour', async () => {
     const tour = page.getByRole('region', { name: 'Tour' });
@@ -55,5 +55,11 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
     await expect(page).toHaveURL(/\/tickets\//);
     await loadPath(page, '/open/INC-XYZ-00001');
     await expect(page.getByText('INC-XYZ-00001 is not on this device')).toBeVisible();
+  });
+
+  await journey.step('Discarding the sample leads back to the first run', async () => {
+    await page.getByRole('button', { name: 'Discard sample' }).click();
+    await expect(heading).toHaveText('Welcome to Holdfast');
+    world.takeComplaints(); // the requests that were under way
   });
 });

@@ -98,7 +98,7 @@ journey('the list of requests shows no incidents after the list of all tickets',
   await device.incident({ title: 'No connection', impact: '2', urgency: '2' });
   await frame.goTo('Tickets');
   await expect(page.getByRole('main').getByText('No connection')).toBeVisible();
-  await frame.goTo('Requests');
+  await page.keyboard.type('gr');
   await expect(page.getByRole('heading', { level: 1, name: 'Requests' })).toBeVisible();
   await expect(page.getByRole('main').getByText('No connection')).toBeHidden();
 });

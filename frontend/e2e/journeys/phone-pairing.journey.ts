@@ -88,8 +88,7 @@ journey('a phone is paired by QR code, keeps its outbox, and wipes itself when r
   await phone.goOffline();
   await addNote('Written after the theft');
   await noteField().fill('A draft');
-  await frame.goTo('Sync');
-  await desktop.getByRole('tab', { name: 'Devices' }).click();
+  await frame.goTo('Devices');
   const phones = desktop.getByRole('region', { name: 'Phones' });
   await expect(phones.getByRole('listitem')).toHaveText([/Work phone.*Ada Lovelace/]);
   await phones.getByRole('button', { name: 'Revoke: Work phone' }).click();

@@ -6,7 +6,6 @@ import { expect, journey } from '../support/world';
 const places = [
   'My work',
   'Tickets',
-  'Requests',
   'Service catalogue',
   'Knowledge base',
   'People',
@@ -103,14 +102,13 @@ journey('the sync screen shows the devices and the peers of this device', async 
     a.page.getByText('This device is a standalone site and does not sync with other devices yet.'),
   ).toHaveCount(0);
   await expect(a.page.getByRole('table').first().getByRole('row').filter({ hasText: 'Connected' })).not.toHaveCount(0);
-  await a.page.getByRole('tab', { name: 'Devices' }).click();
+  await a.frame.goTo('Devices');
   await expect(a.page.getByRole('tabpanel', { name: 'Devices' })).toContainText('Desktop B');
 });
 
 journey('an invitation is shown as text and as a QR code, and another desktop joins with it', async ({ world }) => {
   const { page, frame } = await world.site('A');
-  await frame.goTo('Sync');
-  await page.getByRole('tab', { name: 'Invitations' }).click();
+  await frame.goTo('Invitations');
   await page.getByRole('button', { name: 'Create invitation' }).click();
   await expect(page.getByRole('img', { name: 'Invitation QR code' })).toBeVisible();
   const text = await page.getByRole('textbox', { name: 'Invitation text' }).inputValue();

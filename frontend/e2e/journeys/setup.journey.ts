@@ -19,9 +19,9 @@ async function dropPicture(field: Locator, name: string): Promise<void> {
 journey('a new site follows its checklist, and orders a starter service with a picture', async ({ world }) => {
   const { page, device } = await world.site('A', { starter: true });
   const reminder = page.getByRole('region', { name: 'Set up your site' });
-  await expect(reminder).toContainText('1 of 6 steps done');
+  await expect(reminder).toContainText('1 of 11 steps done');
   await reminder.getByRole('link', { name: 'Continue setup' }).click();
-  await page.getByRole('button', { name: 'Keep these settings' }).click();
+  await page.getByRole('button', { name: 'Keep these settings' }).first().click();
   await page.getByRole('listitem', { name: 'Connect the support mailbox' }).getByRole('button').click();
   expect(await accessibilityViolations(page, false)).toEqual([]);
 
@@ -35,7 +35,7 @@ journey('a new site follows its checklist, and orders a starter service with a p
   await email.press('Control+Enter');
   await expect(page.getByRole('button', { name: 'Edit: Email eva@northlake.example', exact: true })).toBeVisible();
   await page.getByRole('link', { name: /^My work/ }).click();
-  await expect(reminder).toContainText('3 of 6 steps done. Next: Invite');
+  await expect(reminder).toContainText('3 of 11 steps done. Next: Put agents');
   await reminder.getByRole('button', { name: 'Hide checklist' }).click();
   await expect(reminder).toHaveCount(0);
 

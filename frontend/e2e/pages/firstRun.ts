@@ -10,7 +10,6 @@ export class FirstRun {
     person: string;
     zone?: string;
     starter?: boolean;
-    sample?: boolean;
     encrypt?: boolean;
   }): Promise<void> {
     await this.page.getByRole('button', { name: 'Create an organisation' }).click();
@@ -23,11 +22,15 @@ export class FirstRun {
       await this.page.getByRole('option', { name: site.zone }).click();
     }
     await form.getByLabel('Include the starter pack').setChecked(site.starter ?? true);
-    await form.getByLabel('Add sample data').setChecked(site.sample ?? false);
     await form.getByLabel('Encrypt the data on this computer').setChecked(site.encrypt ?? false);
     await form.getByRole('button', { name: 'Create organisation' }).click();
-    // This imports the starter pack and the sample data, so it takes far longer than an ordinary action.
+    // This imports the starter pack, so it takes far longer than an ordinary action.
     await form.waitFor({ state: 'hidden', timeout: 60_000 });
+  }
+
+  async exploreSample(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Explore a sample' }).click();
+    await this.page.getByRole('region', { name: 'Sample', exact: true }).waitFor({ timeout: 90_000 });
   }
 
   /** The recovery key and recovery code, which are shown once, and the controls to confirm that they are written down. */

@@ -1,5 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
+const underAdministration = ['Configuration', 'Integrations', 'Modules', 'Devices', 'Invitations', 'Backups'];
+
 /** The app shell around every screen. */
 export class Frame {
   readonly chip: Locator;
@@ -14,6 +16,14 @@ export class Frame {
 
   /** Navigates with the sidebar, opening the entry's group if necessary, and waits for the new screen. */
   async goTo(place: string): Promise<void> {
+    if (underAdministration.includes(place)) {
+      await this.goTo('Administration');
+      const card = this.page.getByRole('main').getByRole('link', { name: place, exact: true });
+      await card.click();
+      await this.page.getByRole('heading', { level: 1, name: 'Administration' }).waitFor({ state: 'hidden' });
+      await this.page.getByRole('heading', { level: 1 }).waitFor();
+      return;
+    }
     const link = this.sidebar.getByRole('link', { name: place, includeHidden: true });
     await link.waitFor({ state: 'attached' });
     await link.evaluate((target) => target.closest('details:not([open])')?.querySelector('summary')?.click());

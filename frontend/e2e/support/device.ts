@@ -41,7 +41,7 @@ export class Device {
     return new Device(
       name,
       join(parent, name),
-      ['node', '--listen', address, '--bootstrap', '--cluster', 'Works', '--site', siteCode],
+      ['node', '--listen', address, '--bootstrap', '--cluster', 'Works', '--site', siteCode, '--modules', 'all'],
       program,
     );
   }
@@ -123,6 +123,7 @@ export class Device {
       'Lyon office',
       '--person',
       person,
+      '--modules=all',
       ...flags,
     );
     return this;

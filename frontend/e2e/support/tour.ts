@@ -110,9 +110,9 @@ export function mainScreenshots(ids: {
     { name: 'person', show: showPath(`/people/person/${ids.person}`) },
     { name: 'sync', show: showPath('/sync') },
     { name: 'sync-decisions', show: showPath('/sync?tab=decisions') },
-    { name: 'sync-devices', show: showPath('/sync?tab=devices') },
-    { name: 'sync-invites', show: showPath('/sync?tab=invites') },
-    { name: 'sync-updates', show: showPath('/sync?tab=updates') },
+    { name: 'sync-devices', show: showPath('/administration/system?tab=devices') },
+    { name: 'sync-invites', show: showPath('/administration/system?tab=invites') },
+    { name: 'sync-updates', show: showPath('/administration/system?tab=updates') },
     { name: 'configuration', show: showPath('/configuration') },
     {
       name: 'configuration-form',

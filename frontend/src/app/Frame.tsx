@@ -17,6 +17,7 @@ import { preloadComponents, preloadCoreComponents } from '@/records/lazyComponen
 import { useUndo } from '@/records/useUndo';
 import { Deferred } from '@/ui/Deferred';
 import { DropdownMenu } from '@/ui/dropdowns';
+import { useIsOffered } from '@/records/useIsOffered';
 import classes from './frame.module.css';
 import { useSlaNotifications } from './slaNotifications';
 import { DiskBanner } from './DiskBanner';
@@ -38,6 +39,8 @@ import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
 import { ConnectionBanner } from './ConnectionBanner';
 import { useNotifications } from './notifications';
+import { SampleBanner } from './SampleBanner';
+import { useRememberStartPage } from './startPage';
 import { TeamRemovalNotices } from './TeamRemovalNotices';
 import { UpdateBanner } from './UpdateBanner';
 import { Tour } from './Tour';
@@ -70,6 +73,7 @@ export function Frame() {
   useGlobalKeys(setOverlay);
   useNativeMenu(setOverlay);
   useDeepLinks();
+  useRememberStartPage();
   useSlaNotifications();
   useNotifications();
   return (
@@ -85,6 +89,7 @@ export function Frame() {
         </div>
         <PageBanner />
         <Deferred>
+          <SampleBanner />
           <DiskBanner />
           <DrillBanner />
           <OutageBanner />
@@ -146,6 +151,7 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
   const t = useText();
   const navigate = useNavigate();
   const undo = useUndo();
+  const isOffered = useIsOffered();
   const everywhere = (keys: string, label: string, run: () => void, more: Partial<Shortcut> = {}): Shortcut => ({
     keys,
     label,
@@ -155,7 +161,7 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
   });
   useShortcuts(
     [
-      ...navEntries.flatMap((entry): Shortcut[] =>
+      ...navEntries.filter(isOffered).flatMap((entry): Shortcut[] =>
         entry.key === undefined
           ? []
           : [

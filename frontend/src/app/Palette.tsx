@@ -46,6 +46,8 @@ import { numberOf } from '@/records/links';
 import { RestrictionBadge } from '@/records/restriction/RestrictionBadge';
 import { secondaryNavEntries, navEntries } from './features';
 import { Dialog } from '@/ui/Dialog';
+import { useIsOffered } from '@/records/useIsOffered';
+import { useIsManualPageOffered } from '@/state/modules';
 import classes from './sheet.module.css';
 import { useLockCommands } from './useLockCommands';
 import { useToggleOffline } from './useOffline';
@@ -131,8 +133,10 @@ function useManualPages(q: string): Item[] {
   const t = useText();
   const navigate = useNavigate();
   const enabled = q.length >= minManualQueryLength;
+  const isOffered = useIsManualPageOffered();
   const { data, isPlaceholderData } = useQuery({ ...helpQueries.pages(useLanguage(), q), enabled });
   return (data === undefined || isPlaceholderData || !enabled ? [] : data.pages)
+    .filter(isOffered)
     .slice(0, pagesMax)
     .map(({ name, title }) => ({
       id: name,
@@ -187,6 +191,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const navigate = useNavigate();
   const pathOf = useRecordPath();
   const kinds = useAllKinds();
+  const isOffered = useIsOffered();
   const save = useSavePrefs();
   const toggleOffline = useToggleOffline();
   const lockCommands = useLockCommands();
@@ -346,10 +351,10 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             },
           },
         ]),
-    ...(idle ? navEntries : [...navEntries, ...secondaryNavEntries]).map((place) =>
-      screenItem(place.to + formatSearch(place.search ?? {}), place),
-    ),
-    ...lists.map((kind) => screenItem(`list-${kind.kind}`, listEntry(kind))),
+    ...(idle ? navEntries : [...navEntries, ...secondaryNavEntries])
+      .filter(isOffered)
+      .map((place) => screenItem(place.to + formatSearch(place.search ?? {}), place)),
+    ...lists.filter(isOffered).map((kind) => screenItem(`list-${kind.kind}`, listEntry(kind))),
     ...(saved ?? []).map((view): Item => {
       const kind = kinds.find((config) => config.kind === view.kinds[0]);
       return {

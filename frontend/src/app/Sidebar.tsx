@@ -19,6 +19,7 @@ import { useSidebarChoices } from '@/state/sidebarChoices';
 import { Dialog } from '@/ui/Dialog';
 import { IconButton } from '@/ui/buttons';
 import { useMeta } from '@/state/metadata';
+import { useIsOffered } from '@/records/useIsOffered';
 import { navEntries, queues } from './features';
 import classes from './frame.module.css';
 import { NavItem } from './NavItem';
@@ -43,6 +44,7 @@ function useSidebarEntries(): SidebarEntry[] {
   );
   const hasSeveralSites = (useMeta()?.sites.length ?? 0) > 1;
   const screens = navEntries.filter(({ needsSeveralSites }) => hasSeveralSites || !needsSeveralSites);
+  const isOffered = useIsOffered();
   const isOnTop = ({ group }: SidebarEntry) => group === 'top';
   return [
     ...screens.filter(isOnTop),
@@ -50,7 +52,7 @@ function useSidebarEntries(): SidebarEntry[] {
     ...screens.filter((entry) => !isOnTop(entry)),
     ...pinned,
     ...otherKinds,
-  ];
+  ].filter(isOffered);
 }
 
 /** The main navigation, in groups. `collapsed` shows only icons. Without `toggle` it has no collapse button. */
@@ -64,7 +66,7 @@ export function Sidebar({ collapsed, toggle }: { collapsed: boolean; toggle: (()
   // Selecting the position keeps the sidebar from rendering again while the user stays within one entry.
   const currentAt = useRouterState({
     select: ({ location }) => {
-      const found = findCurrentEntry(entries, location.pathname, parseSearch(location.searchStr));
+      const found = findCurrentEntry(entries.filter(placeOf), location.pathname, parseSearch(location.searchStr));
       return entries.findIndex((entry) => entry === found);
     },
   });

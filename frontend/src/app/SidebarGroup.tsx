@@ -5,15 +5,7 @@ import { useText } from '@/state/language';
 import classes from './frame.module.css';
 
 /** The groups that have a heading, in sidebar order. */
-export const collapsibleGroups = [
-  'serviceDesk',
-  'changes',
-  'assets',
-  'operations',
-  'organisation',
-  'administration',
-  'more',
-] as const;
+export const collapsibleGroups = ['serviceDesk', 'changes', 'assets', 'operations', 'organisation', 'more'] as const;
 
 interface SidebarGroupProps {
   group: (typeof collapsibleGroups)[number];

@@ -30,13 +30,13 @@ export function Toasts({ navigate }: { navigate: (path: string) => void }) {
 const remedyPaths: Partial<Record<Remedy, string>> = {
   sync: '/sync',
   waiting: '/sync?tab=waiting',
-  nodes: '/sync?tab=members',
-  invites: '/sync?tab=invites',
-  devices: '/sync?tab=devices',
+  nodes: '/administration/system?tab=members',
+  invites: '/administration/system?tab=invites',
+  devices: '/administration/system?tab=devices',
   decisions: '/sync?tab=decisions',
-  backup: '/sync',
-  backupSchedule: '/sync',
-  key: '/sync',
+  backup: '/administration/system?tab=backups',
+  backupSchedule: '/administration/system?tab=backups',
+  key: '/administration/system?tab=backups',
   check: '/settings',
 };
 

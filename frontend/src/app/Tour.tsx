@@ -6,9 +6,11 @@ import type { Message } from '@/lib/i18n';
 import { useStore } from '@/lib/store';
 import { useText } from '@/state/language';
 import { tourStep } from '@/state/tour';
+import { useIsOffered } from '@/records/useIsOffered';
+import type { ModuleKey } from '@/state/modules';
 import classes from './frame.module.css';
 
-const stops: readonly { to: string; text: Message }[] = [
+const allStops: readonly { to: string; module?: ModuleKey; text: Message }[] = [
   {
     to: '/my-work',
     text: (t) => t.tour.myWork,
@@ -19,18 +21,22 @@ const stops: readonly { to: string; text: Message }[] = [
   },
   {
     to: '/problems',
+    module: 'problems',
     text: (t) => t.tour.problems,
   },
   {
     to: '/changes',
+    module: 'changes',
     text: (t) => t.tour.changes,
   },
   {
     to: '/assets',
+    module: 'assets',
     text: (t) => t.tour.assets,
   },
   {
     to: '/continuity',
+    module: 'continuity',
     text: (t) => t.tour.continuity,
   },
   {
@@ -51,6 +57,7 @@ export function Tour() {
   const t = useText();
   const navigate = useNavigate();
   const at = useStore(tourStep) ?? -1;
+  const stops = allStops.filter(useIsOffered());
   const stop = stops[at];
   useEffect(() => {
     if (stop !== undefined) void navigate({ to: stop.to });

@@ -27,13 +27,13 @@ export function UpdateBanner() {
   const { text: notice, isWarning = false } = useUpdateNotice() ?? {};
   const NoticeIcon = isWarning ? IconAlertTriangle : IconDownload;
   const [dismissed, setDismissed] = useState<string>();
-  const isOnSync = useLocation({ select: (location) => location.pathname === '/sync' });
-  if (notice === undefined || notice === dismissed || isOnSync) return null;
+  const isOnSystem = useLocation({ select: (location) => location.pathname === '/administration/system' });
+  if (notice === undefined || notice === dismissed || isOnSystem) return null;
   return (
     <section className={classes.outage} data-calm={!isWarning} aria-label={t.sync.updates}>
       <NoticeIcon size={16} stroke={1.5} aria-hidden />
       <span>{notice}</span>
-      <Link to="/sync" search={{ tab: 'updates' }}>
+      <Link to="/administration/system" search={{ tab: 'updates' }}>
         {t.updates.show}
       </Link>
       <CloseButton

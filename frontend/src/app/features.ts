@@ -1,3 +1,4 @@
+import { administration } from '@/features/administration/feature';
 import { asset } from '@/features/asset/feature';
 import { catalogue } from '@/features/catalogue/feature';
 import { change } from '@/features/change/feature';
@@ -33,7 +34,7 @@ import { task } from '@/features/task/feature';
 import { ticket } from '@/features/ticket/feature';
 import { tickets } from '@/features/tickets/feature';
 import { work } from '@/features/work/feature';
-import type { Feature } from '@/records/feature';
+import type { Feature, NavEntry } from '@/records/feature';
 import { genericScreens } from '@/records/page/screens';
 
 /**
@@ -69,19 +70,26 @@ export const features: readonly Feature[] = [
   governance,
   reporting,
   people,
-  sync,
-  connection,
+  checklist,
   config,
+  connection,
   exchange,
   migration,
-  checklist,
+  sync,
+  administration(() => navEntries),
   manual,
   settings,
 ];
 
-export const navEntries = features.flatMap((feature) => feature.navEntries ?? []);
+/** Returns one sort of the features' entries, each with the conditions of its feature. */
+const entriesOf = (sort: 'navEntries' | 'paletteEntries'): NavEntry[] =>
+  features.flatMap(({ module, needs, [sort]: entries = [] }) =>
+    entries.map((entry) => ({ ...(module && { module }), ...(needs && { needs }), ...entry })),
+  );
+
+export const navEntries = entriesOf('navEntries');
 export const queues = features.flatMap((feature) => feature.queues ?? []);
-export const secondaryNavEntries = features.flatMap((feature) => feature.paletteEntries ?? []);
+export const secondaryNavEntries = entriesOf('paletteEntries');
 export const kindConfigs = features.flatMap((feature) => feature.kinds ?? []);
 export const screens = [...features.flatMap((feature) => feature.screens ?? []), ...genericScreens];
 export const prerenderedScreens = screens.filter(({ prerender }) => prerender);

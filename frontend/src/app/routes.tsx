@@ -4,6 +4,7 @@ import { formatSearch, parseSearch, type SearchParams } from '@/lib/search';
 import { trackNavigation } from '@/state/listMemory';
 import { dismissErrorsOnNavigation } from '@/state/toasts';
 import type { ScreenProps, ScreenRoute } from '@/records/feature';
+import { rememberedStartPage } from './startPage';
 import { NumberRedirect } from './NumberRedirect';
 import { screens } from './features';
 import { Frame } from './Frame';
@@ -47,7 +48,7 @@ const home = createRoute({
   getParentRoute: () => root,
   path: '/',
   beforeLoad: () => {
-    throw redirect({ to: '/my-work' });
+    throw redirect({ to: rememberedStartPage() });
   },
 });
 const indexHtml = createRoute({

@@ -3,11 +3,11 @@ import { navEntries, queues } from './features';
 import { addressOf, findCurrentEntry, groupOf } from './sidebarEntries';
 
 it.each([
-  [{ 'config.publish': true }, 'administration'],
-  [{ 'config.publish': false }, 'more'],
-  [{}, 'administration'],
-])('lists the configuration for %o under %s', (may, group) => {
-  expect(navEntries.filter(({ to }) => to === '/configuration').map((entry) => groupOf(entry, may))).toEqual([group]);
+  [{ 'change.edit': true }, 'changes'],
+  [{ 'change.edit': false }, undefined],
+  [{}, 'changes'],
+])('lists the changes for %o under %s', (may, group) => {
+  expect(navEntries.filter(({ to }) => to === '/changes').map((entry) => groupOf(entry, may))).toEqual([group]);
 });
 
 it.each([

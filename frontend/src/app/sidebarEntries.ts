@@ -13,7 +13,7 @@ export const addressOf = ({ to, search }: NavEntry): string =>
   search === undefined ? to : `${to}?${new URLSearchParams(search).toString()}`;
 
 /**
- * Returns the sidebar group of an entry for a user with the permissions in `may`, or undefined if the user has hidden it. A permission that
+ * Returns the sidebar group of an entry for a user with the permissions in `may`, or undefined if the sidebar lacks it. A permission that
  * is not known yet counts as granted.
  */
 export function groupOf(
@@ -24,7 +24,8 @@ export function groupOf(
   if (hidden === true) return undefined;
   if (pinned === true) return 'top';
   const isUnused = usedWith?.every((permission) => may[permission] === false) === true;
-  return isUnused || (pinned === false && group === 'top') ? 'more' : group;
+  if (isUnused || group === 'administration' || group === 'search') return hidden === false ? 'more' : undefined;
+  return pinned === false && group === 'top' ? 'more' : group;
 }
 
 /** Returns the first entry that the current address belongs to. A queue or a pinned view takes precedence over its list. */

@@ -3080,6 +3080,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/link-buttons/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Fail unless an administrator has allowed the scheme of an address */
+        get: operations["check-link"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/macros": {
         parameters: {
             query?: never;
@@ -4819,6 +4836,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/portal-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Check whether this device reaches the portal at its public address */
+        get: operations["check-portal"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/portfolio": {
         parameters: {
             query?: never;
@@ -5020,6 +5054,23 @@ export interface paths {
         put?: never;
         /** Send the workaround to the requesters of a problem's open incidents, once each */
         post: operations["send-workaround"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/ratings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the latest satisfaction ratings with their comments */
+        get: operations["list-ratings"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5359,6 +5410,23 @@ export interface paths {
         };
         /** List the records that are affected if a record fails, or its dependencies */
         get: operations["impact"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/records/{id}/link-buttons": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the link buttons of an asset, a person or a ticket */
+        get: operations["list-link-buttons"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6215,6 +6283,40 @@ export interface paths {
         put?: never;
         /** Join an organisation with an invitation */
         post: operations["join-site"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/setup/sample": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Serve the sample organisation until it is discarded or the program ends */
+        post: operations["open-sample"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/setup/sample/discard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Delete the sample organisation */
+        post: operations["discard-sample"];
         delete?: never;
         options?: never;
         head?: never;
@@ -10011,6 +10113,8 @@ export interface components {
             /** @description the keys of the dashboards that every site has */
             builtIn: string[];
             dashboards: components["schemas"]["Dashboard"][];
+            /** @description the key of the dashboard that suits the user's roles */
+            default?: string;
             /** @description the keys of the dashboards that have a configuration file */
             stored: string[];
         };
@@ -11185,6 +11289,8 @@ export interface components {
             encrypt?: boolean;
             /** @description the language of the configuration, the starter pack and the sample organisation; defaults to English */
             language?: string;
+            /** @description the modules that the interface shows, or all; by default assets, knowledge, continuity and those with records */
+            modules?: string[] | null;
             /** @description of the first site */
             name: string;
             /** @description the organisation's name; defaults to that of its first site */
@@ -11494,6 +11600,12 @@ export interface components {
             /** Format: date-time */
             until: string;
             write: boolean;
+        };
+        HiddenModules: {
+            keys: string[];
+            kinds: string[];
+            /** @description the names of their pages in the manual, without the guide */
+            pages: string[];
         };
         History: {
             changes: components["schemas"]["HistoryEntry"][];
@@ -12445,6 +12557,15 @@ export interface components {
             seats: number;
             version?: string;
         };
+        LinkButton: {
+            address: string;
+            /** @description the asset's name, if the record has the button for several */
+            asset?: string;
+            label: string;
+        };
+        LinkButtons: {
+            buttons: components["schemas"]["LinkButton"][];
+        };
         LinkInputBody: {
             /** @description the link type */
             as: string;
@@ -12862,6 +12983,7 @@ export interface components {
             /** @description the keys of the roles that may edit tickets */
             agentRoles?: string[];
             currency?: string;
+            hiddenModules?: components["schemas"]["HiddenModules"];
             kinds: components["schemas"]["KindView"][];
             /** @description the sites that this device does not sync */
             missingSites?: components["schemas"]["SiteName"][];
@@ -15008,6 +15130,14 @@ export interface components {
             /** @description the newest first */
             versions: components["schemas"]["PolicyVersion"][];
         };
+        PortalStatus: {
+            address?: string;
+            /** @description what is wrong, and what to do */
+            advice?: string;
+            /** @description the active portal; omitted if there is none */
+            id?: string;
+            reachable: boolean;
+        };
         Portfolio: {
             stages: components["schemas"]["PortfolioStage"][];
             teams: components["schemas"]["TeamLoad"][];
@@ -15205,12 +15335,23 @@ export interface components {
             owner: string;
             record: components["schemas"]["RecordSummary"];
         };
+        RatedTicket: {
+            assignee?: components["schemas"]["Ref"];
+            /** Format: date-time */
+            at: string;
+            rating: components["schemas"]["Rating"];
+            requester?: components["schemas"]["Ref"];
+            ticket: components["schemas"]["Ref"];
+        };
         Rating: {
             /** Format: int64 */
             mark: number;
             /** Format: int64 */
             recommend?: number;
             text?: string;
+        };
+        RatingFeed: {
+            ratings: components["schemas"]["RatedTicket"][];
         };
         ReadBundleRequest: {
             /** @description the ids of uploaded files */
@@ -16791,6 +16932,8 @@ export interface components {
             ready: boolean;
             /** @description the recovery code of a folder that was just encrypted; shown only once */
             recovery?: string;
+            /** @description this is the sample organisation; see /setup/sample */
+            sample?: boolean;
             site?: components["schemas"]["SiteName"];
             /** @description the site's data on this computer is not encrypted; see /setup/encryption */
             unencrypted?: boolean;
@@ -18671,6 +18814,7 @@ export type HeldMailContent = components['schemas']['HeldMailContent'];
 export type HeldMails = components['schemas']['HeldMails'];
 export type HeldRole = components['schemas']['HeldRole'];
 export type HeldToken = components['schemas']['HeldToken'];
+export type HiddenModules = components['schemas']['HiddenModules'];
 export type History = components['schemas']['History'];
 export type HistoryEntry = components['schemas']['HistoryEntry'];
 export type Holiday = components['schemas']['Holiday'];
@@ -18746,6 +18890,8 @@ export type LicencePart = components['schemas']['LicencePart'];
 export type LicencePosition = components['schemas']['LicencePosition'];
 export type LicencePositions = components['schemas']['LicencePositions'];
 export type LicenceUse = components['schemas']['LicenceUse'];
+export type LinkButton = components['schemas']['LinkButton'];
+export type LinkButtons = components['schemas']['LinkButtons'];
 export type LinkInputBody = components['schemas']['LinkInputBody'];
 export type LinkList = components['schemas']['LinkList'];
 export type LinkType = components['schemas']['LinkType'];
@@ -18991,6 +19137,7 @@ export type PolicyReadInputBody = components['schemas']['PolicyReadInputBody'];
 export type PolicyReader = components['schemas']['PolicyReader'];
 export type PolicyVersion = components['schemas']['PolicyVersion'];
 export type PolicyView = components['schemas']['PolicyView'];
+export type PortalStatus = components['schemas']['PortalStatus'];
 export type Portfolio = components['schemas']['Portfolio'];
 export type PortfolioService = components['schemas']['PortfolioService'];
 export type PortfolioStage = components['schemas']['PortfolioStage'];
@@ -19014,7 +19161,9 @@ export type ProxySetting = components['schemas']['ProxySetting'];
 export type Publication = components['schemas']['Publication'];
 export type PublishInputBody = components['schemas']['PublishInputBody'];
 export type RatedRisk = components['schemas']['RatedRisk'];
+export type RatedTicket = components['schemas']['RatedTicket'];
 export type Rating = components['schemas']['Rating'];
+export type RatingFeed = components['schemas']['RatingFeed'];
 export type ReadBundleRequest = components['schemas']['ReadBundleRequest'];
 export type Readiness = components['schemas']['Readiness'];
 export type ReadinessGap = components['schemas']['ReadinessGap'];
@@ -25673,6 +25822,37 @@ export interface operations {
             };
         };
     };
+    "check-link": {
+        parameters: {
+            query?: {
+                address?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["None"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     "list-macros": {
         parameters: {
             query?: {
@@ -29158,6 +29338,35 @@ export interface operations {
             };
         };
     };
+    "check-portal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalStatus"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
     portfolio: {
         parameters: {
             query?: {
@@ -29650,6 +29859,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WorkaroundSent"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-ratings": {
+        parameters: {
+            query?: {
+                /** @description leaves out better ratings */
+                maxMark?: number;
+                /** @description a site's code; defaults to all sites */
+                site?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RatingFeed"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -30403,6 +30646,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ImpactView"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "list-link-buttons": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LinkButtons"];
                 };
             };
             /** @description An error, with a code and a message for users */
@@ -32424,6 +32698,67 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Setup"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "open-sample": {
+        parameters: {
+            query?: {
+                /** @description the language of its records; defaults to English */
+                language?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmptyResponse"];
+                };
+            };
+            /** @description An error, with a code and a message for users */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Failure"];
+                };
+            };
+        };
+    };
+    "discard-sample": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmptyResponse"];
                 };
             };
             /** @description An error, with a code and a message for users */

@@ -17,6 +17,9 @@ export const keys = {
   handoverTickets: (team: string) => ['tickets', 'attention', team] as const,
   /** Grouped with the searches, because it holds records of any kind. */
   inbox: ['search', 'inbox'] as const,
+  importedBefore: ['search', 'imported'] as const,
+  /** Grouped with the searches, because they take values from other records too. */
+  linkButtons: (id: string) => ['search', 'link-buttons', id] as const,
   unread: (id: string) => ['record', id, 'unread'] as const,
   /** Grouped with the tickets, because an edit to a child ticket does not name its parent. */
   childTickets: (id: string) => ['tickets', 'parts', id] as const,

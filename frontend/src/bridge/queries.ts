@@ -193,6 +193,7 @@ export const queries = {
     queryOptions({
       queryKey: [...keys.record(id), 'replies'],
       queryFn: ({ signal }) => api.cannedResponses(id, signal),
+      staleTime: 0, // They are records of their own, which this key does not follow.
     }),
   /** Macros change only with the configuration. */
   macros: (kinds: readonly string[]) =>

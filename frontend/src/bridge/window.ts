@@ -19,6 +19,7 @@ interface WindowMethods {
   SaveAnswers?(options: FileDialogOptions, addresses: string[]): Promise<{ path: string; cancelled: boolean }>;
   Notify?(title: string, body: string, number: string): Promise<void>;
   OpenLink?(address: string): Promise<void>;
+  OpenLinkButton?(address: string): Promise<void>;
   SetTheme?(theme: string): Promise<void>;
   SetTitle?(title: string): Promise<void>;
   Print?(): Promise<void>;
@@ -66,6 +67,15 @@ export async function openLink(address: string): Promise<void> {
   await opened?.catch((cause: unknown) => {
     throw toApiError(cause);
   });
+}
+
+/** Has the native window open the address of a link button, whose scheme an administrator must have allowed. */
+export async function openLinkButton(address: string): Promise<void> {
+  await methods()
+    ?.OpenLinkButton?.(address)
+    .catch((cause: unknown) => {
+      throw toApiError(cause);
+    });
 }
 
 /** Returns the path of a pending holdfast:// link and clears it; '' when there is none. */

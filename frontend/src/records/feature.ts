@@ -8,10 +8,15 @@ import type { BuiltInView, ListDefaults } from '@/lib/recordQuery';
 import type { SearchParams } from '@/lib/search';
 import type { RecordEdits } from '@/state/edits';
 import type { OpenedField } from '@/state/typeAhead';
+import type { ModuleKey } from '@/state/modules';
 import type { RecordColumn } from './list/columns';
 
 /** What a feature registers with the app. src/app/features.ts derives routes and navigation from it. */
 export interface Feature {
+  /** the module whose switch hides its entries */
+  module?: ModuleKey;
+  /** its entries are offered only to somebody with one of these permissions */
+  needs?: readonly string[];
   /** the record kinds that the feature displays */
   kinds?: readonly KindConfig[];
   /** the entries of the sidebar */
@@ -28,7 +33,10 @@ export interface RouteTarget {
   search?: Record<string, string>;
 }
 
-/** The parts of the sidebar. `top` and `bottom` have no heading and are always visible. */
+/**
+ * The parts of the sidebar. `top` and `bottom` have no heading and are always visible. Unless they are pinned, the entries of
+ * `administration` are only on that page, and those of `search` only in the command palette.
+ */
 export type NavGroup =
   | 'top'
   | 'serviceDesk'
@@ -37,12 +45,17 @@ export type NavGroup =
   | 'operations'
   | 'organisation'
   | 'administration'
+  | 'search'
   | 'more'
   | 'bottom';
 
 /** A sidebar entry. It is also reachable from the command palette and by "g" followed by a letter. */
-export interface NavEntry extends RouteTarget {
+export interface NavEntry extends RouteTarget, Pick<Feature, 'module' | 'needs'> {
   label: Message;
+  /** what the screen is for, on the Administration page */
+  about?: Message;
+  /** the kind that it lists, whose module's switch hides it */
+  kind?: string;
   /** other names under which the command palette finds the screen, separated by commas */
   synonyms?: Message;
   icon: Icon;
@@ -52,7 +65,7 @@ export interface NavEntry extends RouteTarget {
   key?: string;
   /** its place in the sidebar; without one it is listed under More */
   group?: NavGroup;
-  /** the permissions of those who use the screen; for somebody with none of them, it is listed under More */
+  /** the permissions of those who use the screen; for somebody with none of them, only the command palette has it */
   usedWith?: readonly string[];
   /** the sidebar of an organisation with one site leaves it out */
   needsSeveralSites?: true;
@@ -155,7 +168,7 @@ export interface KindConfig {
   /** sections between the long texts and the conversation */
   sections?: readonly ComponentType<SectionProps>[];
   /** further tabs beside the notes and the history */
-  tabs?: readonly { name: string; label: Message; show: ComponentType<SectionProps> }[];
+  tabs?: readonly { name: string; label: Message; module?: ModuleKey; show: ComponentType<SectionProps> }[];
   /** the fields that the sections display, which are omitted from the rest of the page and from forms */
   sectionFields?: readonly string[];
   /** lists the kind under More in the sidebar, because it has no entry of its own */
@@ -192,5 +205,5 @@ export function standardKind(kind: keyof Catalogue['kinds'], icon: Icon, path: s
 
 /** Returns the navigation entry for the list of a kind. */
 export function listEntry({ kind, list, texts, icon }: KindConfig): NavEntry {
-  return { ...list, label: (t) => texts(t).plural, synonyms: (t) => lookUp(t.synonyms.kinds, kind) ?? '', icon };
+  return { ...list, kind, label: (t) => texts(t).plural, synonyms: (t) => lookUp(t.synonyms.kinds, kind) ?? '', icon };
 }

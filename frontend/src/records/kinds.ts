@@ -5,6 +5,7 @@ import { queries } from '@/bridge/queries';
 import { type Catalogue, fieldLabel, labelFromKey, lookUp } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { sharedQuery } from '@/state/sharedQuery';
+import { useHiddenModules } from '@/state/modules';
 import { type KindConfig, type KindTexts, standardRoutes } from './feature';
 
 /** The kind configurations of all features, collected by src/app/features.ts. */
@@ -42,14 +43,36 @@ export interface ResolvedKind extends KindConfig {
   detail: KindDetail | undefined;
   /** no feature registers the kind */
   generic: boolean;
+  /** its module is switched off */
+  isHidden: boolean;
 }
 
 const useKindDetails = sharedQuery(queries.kinds());
+
+/** The fields that only make sense with a module, although they refer to none of its kinds. */
+const moduleFields: Readonly<Record<string, readonly string[]>> = {
+  field_service: ['visit_start', 'visit_end'],
+  continuity: ['major'],
+  finance: ['life_months'],
+};
+
+/** Returns the optional fields of a kind that belong to a module that is switched off. Screens show them only if they have a value. */
+export function useHiddenFields(name: string): string[] {
+  const { keys, kinds } = useHiddenModules();
+  const detail = useKindDetails()?.find((kind) => kind.name === name);
+  if (detail === undefined || kinds.includes(name)) return [];
+  const named = keys.flatMap((key) => moduleFields[key] ?? []);
+  return detail.fields
+    .filter((field) => kinds.includes(field.target ?? '') || named.includes(field.name))
+    .filter((field) => !field.required && !detail.asked.includes(field.name))
+    .map((field) => field.name);
+}
 
 /** Returns all record kinds: those of the features in sidebar order, then the server's other kinds. */
 export function useAllKinds(): readonly ResolvedKind[] {
   const shown = use(KindsContext);
   const data = useKindDetails();
+  const hidden = useHiddenModules().kinds;
   return useMemo(() => {
     const details = data ?? [];
     const others = details.filter((detail) => !shown.some((config) => config.kind === detail.name));
@@ -58,27 +81,31 @@ export function useAllKinds(): readonly ResolvedKind[] {
         ...config,
         detail: details.find(({ name }) => name === config.kind),
         generic: false,
+        isHidden: hidden.includes(config.kind),
       })),
       ...others.map((detail) => ({
         ...genericKindConfig(detail.name, detail.label, detail.many),
         detail,
         generic: true,
+        isHidden: hidden.includes(detail.name),
       })),
     ];
-  }, [shown, data]);
+  }, [shown, data, hidden]);
 }
 
 /** Returns a kind's configuration and definition. An unknown kind gets the generic configuration and no definition. */
 export function useKind(name: string): ResolvedKind {
   const config = useKindConfig(name);
   const detail = useKindDetails()?.find((kind) => kind.name === name);
+  const isHidden = useHiddenModules().kinds.includes(name);
   return useMemo(
     () => ({
       ...(config ?? genericKindConfig(name, detail?.label ?? name, detail?.many)),
       detail,
       generic: config === undefined,
+      isHidden,
     }),
-    [name, config, detail],
+    [name, config, detail, isHidden],
   );
 }
 
@@ -93,11 +120,11 @@ export function useFieldLabelByName(): (name: string) => string {
  * Reports whether a kind has a creation form and the user may create its records. The permission is assumed while the
  * kind's definition is loading, because the server enforces it.
  */
-export function mayCreate({ form, detail }: ResolvedKind): boolean {
-  return form !== undefined && detail?.may.create !== false;
+export function mayCreate({ form, detail, isHidden }: ResolvedKind): boolean {
+  return form !== undefined && !isHidden && detail?.may.create !== false;
 }
 
 /** Returns the kinds that can be imported from a spreadsheet. */
 export function useImportableKinds(): readonly ResolvedKind[] {
-  return useAllKinds().filter((kind) => kind.imported === true || kind.detail?.may.import === true);
+  return useAllKinds().filter((kind) => !kind.isHidden && (kind.imported === true || kind.detail?.may.import === true));
 }

@@ -5,22 +5,21 @@ import { queries } from '@/bridge/queries';
 import type { RecordFilter } from '@/bridge/types';
 import { PrerenderContext } from './expectedScreen';
 
-/** The scroll position, cursor and selection of a list. They are kept in memory only. */
+/** The scroll position and cursor of a list. They are kept in memory only. */
 export interface ListPosition {
   scroll: number;
   cursor: number;
-  selected: ReadonlySet<string>;
 }
 
 const positions = new Map<string, ListPosition>();
-const startPosition: ListPosition = { scroll: 0, cursor: 0, selected: new Set() };
+const startPosition: ListPosition = { scroll: 0, cursor: 0 };
 
-/** Returns a list's remembered scroll position, active row and selection, or the top of the list if there is none. */
+/** Returns a list's remembered scroll position and active row, or the top of the list if there is none. */
 export function positionIn(list: string): ListPosition {
   return positions.get(list) ?? startPosition;
 }
 
-/** Updates a list's remembered scroll position, active row or selection. They are kept in memory until the page reloads. */
+/** Updates a list's remembered scroll position or active row. They are kept in memory until the page reloads. */
 export function rememberPosition(list: string, part: Partial<ListPosition>): void {
   positions.set(list, { ...positionIn(list), ...part });
 }

@@ -13,6 +13,11 @@ const bare: SiteFacts = {
   site: 's',
   calendarsEdited: false,
   people: 1,
+  hasStaffedTeam: false,
+  sites: 1,
+  policiesEdited: false,
+  portal: { id: 'p', reachable: false },
+  hasImported: false,
   desktops: 1,
   mailbox: { id: 'm', works: false },
   liveServices: 0,
@@ -22,7 +27,7 @@ const bare: SiteFacts = {
 it('ticks a step from the facts, even if it was skipped', () => {
   const choices = { reminder: 'shown', skipped: ['people', 'backup'], hoursConfirmed: true } as const;
   const statuses = steps.map((step) => statusOf(step, { ...bare, people: 2 }, choices));
-  expect(statuses).toEqual(['done', 'done', 'open', 'open', 'open', 'skipped']);
+  expect(statuses).toEqual(['done', 'open', 'open', 'done', 'open', 'open', 'open', 'open', 'open', 'open', 'skipped']);
 });
 
 it('counts a site as new for a month, unless it has tickets from before it existed', () => {

@@ -9,6 +9,8 @@ export interface Choices {
   skipped: readonly string[];
   /** the business hours that the site started with are right */
   hoursConfirmed: boolean;
+  /** so are its SLA targets */
+  slaConfirmed?: boolean;
 }
 
 const initial: Choices = { reminder: 'unknown', skipped: [], hoursConfirmed: false };

@@ -1,6 +1,19 @@
+import type { PortalStatus } from '@/bridge/api.gen';
 import type { Choices } from './choices';
 
-export const steps = ['hours', 'people', 'invite', 'mailbox', 'services', 'backup'] as const;
+export const steps = [
+  'people',
+  'teams',
+  'branches',
+  'hours',
+  'sla',
+  'invite',
+  'mailbox',
+  'portal',
+  'services',
+  'moving',
+  'backup',
+] as const;
 export type Step = (typeof steps)[number];
 export type StepStatus = 'done' | 'skipped' | 'open';
 
@@ -11,6 +24,13 @@ export interface SiteFacts {
   /** a calendar has been published since the site was created */
   calendarsEdited: boolean;
   people: number;
+  /** a team has a member, so that its tickets reach somebody */
+  hasStaffedTeam: boolean;
+  sites: number;
+  /** an SLA policy has been published since the site was created */
+  policiesEdited: boolean;
+  portal: PortalStatus;
+  hasImported: boolean;
   /** the desktops that are not revoked */
   desktops: number;
   /** a working mailbox, or else any */
@@ -24,6 +44,11 @@ export function statusOf(step: Step, facts: SiteFacts, choices: Choices): StepSt
   const done: Record<Step, boolean> = {
     hours: facts.calendarsEdited || choices.hoursConfirmed,
     people: facts.people > 1,
+    teams: facts.hasStaffedTeam,
+    branches: facts.sites > 1,
+    sla: facts.policiesEdited || choices.slaConfirmed === true,
+    portal: facts.portal.reachable,
+    moving: facts.hasImported,
     invite: facts.desktops > 1,
     mailbox: facts.mailbox?.works === true,
     services: facts.liveServices > 0,

@@ -1,17 +1,21 @@
+import { useLocation } from '@tanstack/react-router';
 import { useText } from '@/state/language';
 import { AreaPage, type AreaPageProps, AreaNav } from '@/ui/area';
 
-const links = [
+const emergency = [
   ['overview', '/continuity'],
-  ['status', '/continuity/status'],
-  ['plans', '/continuity/plans'],
-  ['events', '/continuity/events'],
-  ['majors', '/continuity/majors'],
-  ['staffAlerts', '/continuity/staff-alerts'],
-  ['analyses', '/continuity/analyses'],
-  ['contacts', '/continuity/contacts'],
-  ['pack', '/continuity/pack'],
   ['cutOff', '/continuity/cut-off'],
+  ['majors', '/continuity/majors'],
+  ['events', '/continuity/events'],
+  ['contacts', '/continuity/contacts'],
+  ['staffAlerts', '/continuity/staff-alerts'],
+  ['status', '/continuity/status'],
+] as const;
+
+const preparation = [
+  ['plans', '/continuity/plans'],
+  ['analyses', '/continuity/analyses'],
+  ['pack', '/continuity/pack'],
 ] as const;
 
 const parents = {
@@ -19,14 +23,22 @@ const parents = {
   '/continuity/plans/$id/readiness': '/continuity/plans',
 };
 
-/** Navigates between the continuity screens. */
+/** Navigates between the continuity screens. Those for an emergency are apart from those that prepare for one. */
 export function ContinuityNav() {
   const t = useText();
+  const isPreparing = useLocation({
+    select: ({ pathname }) => /^\/continuity\/(plans|steps|analyses|pack)/.test(pathname),
+  });
+  const links = (isPreparing ? preparation : emergency).map(([name, to]) => ({ to, label: t.continuity.tabs[name] }));
   return (
     <AreaNav
       label={t.continuity.title}
       parents={parents}
-      links={links.map(([name, to]) => ({ to, label: t.continuity.tabs[name] }))}
+      links={
+        isPreparing
+          ? [{ to: '/continuity', label: t.continuity.toEmergency }, ...links]
+          : [...links, { to: '/continuity/plans', label: t.continuity.toPreparation }]
+      }
     />
   );
 }

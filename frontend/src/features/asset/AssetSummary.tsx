@@ -2,6 +2,7 @@ import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { AnyProperty } from '@/records/page/RecordSidebar';
+import { LinkButtons } from '@/records/LinkButtons';
 import classes from './asset.module.css';
 import { Assignment } from './Assignment';
 import { summaryFields } from './summaryFields';
@@ -19,6 +20,7 @@ export function AssetSummary({ record, edits }: SectionProps) {
             <AnyProperty key={field.name} record={record} kind={detail} field={field} edits={edits} />
           ))}
       </div>
+      <LinkButtons id={record.id} />
       <Assignment record={record} edits={edits} />
     </div>
   );

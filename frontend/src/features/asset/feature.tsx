@@ -2,6 +2,7 @@ import { IconDevices } from '@tabler/icons-react';
 import { standardKind, type BulkActionProps, type Feature, type KindConfig } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { recordScreens } from '@/records/page/screens';
+import { InModule } from '@/records/InModule';
 import { summaryFields } from './summaryFields';
 
 const {
@@ -33,13 +34,28 @@ const assets: KindConfig = {
   topSections: [AssetMoves],
   body: { show: AssetSummary, fields: summaryFields },
   alwaysShownFields: ['class', 'asset_tag', 'serial'],
-  sections: [AssetTickets, AssetMaintenance, AssetChanges, Inventory, InstalledSoftware],
-  tabs: [{ name: 'value', label: (t) => t.contracts.bookValue, show: BookValue }],
+  sections: [
+    AssetTickets,
+    (props) => (
+      <InModule name="maintenance">
+        <AssetMaintenance {...props} />
+      </InModule>
+    ),
+    (props) => (
+      <InModule name="changes">
+        <AssetChanges {...props} />
+      </InModule>
+    ),
+    Inventory,
+    InstalledSoftware,
+  ],
+  tabs: [{ name: 'value', module: 'finance', label: (t) => t.contracts.bookValue, show: BookValue }],
   sectionFields: ['software', 'meter_reading'],
   imported: true,
 };
 
 export const asset: Feature = {
+  module: 'assets',
   kinds: [assets],
   navEntries: [
     {
@@ -64,7 +80,9 @@ function AssetListLinks() {
   return (
     <>
       <DataQualityLink />
-      <BookValuesLink />
+      <InModule name="finance">
+        <BookValuesLink />
+      </InModule>
     </>
   );
 }

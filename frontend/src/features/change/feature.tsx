@@ -41,6 +41,7 @@ const changes: KindConfig = {
 };
 
 export const change: Feature = {
+  module: 'changes',
   kinds: [changes],
   navEntries: [
     {

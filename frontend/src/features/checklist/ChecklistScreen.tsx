@@ -84,6 +84,7 @@ function StepItem({ step, facts, choices, choose }: StepItemProps) {
   const { title, why } = t.checklist.steps[step];
   const states: Partial<Record<Step, string>> = {
     hours: t.checklist.zone({ zone: siteZone().replaceAll('_', ' ') }),
+    portal: facts.portal.advice ?? '',
     services: t.checklist.liveServices({ count: facts.liveServices }),
     ...(facts.mailbox?.works === false ? { mailbox: t.checklist.mailboxNotWorking } : {}),
   };
@@ -105,12 +106,12 @@ function StepItem({ step, facts, choices, choose }: StepItemProps) {
             {label}
           </Button>
         ))}
-        {step === 'hours' && status !== 'done' && (
+        {(step === 'hours' || step === 'sla') && status !== 'done' && (
           <Button
             size="compact-sm"
             variant="default"
             onClick={() => {
-              choose({ hoursConfirmed: true });
+              choose(step === 'hours' ? { hoursConfirmed: true } : { slaConfirmed: true });
             }}
           >
             {t.checklist.confirmHours}

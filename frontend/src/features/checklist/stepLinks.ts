@@ -17,8 +17,26 @@ export function linksOf(t: Catalogue, step: Step, facts: SiteFacts): (RouteTarge
         { label: links.import, to: '/import' },
         { label: links.directory, to: '/connections' },
       ];
+    case 'teams':
+      return [
+        { label: links.teams, to: '/people', search: { kind: 'team' } },
+        { label: links.team, to: '/people/team/new' },
+      ];
+    case 'branches':
+      return [{ label: links.site, to: '/people/site/new' }];
+    case 'sla':
+      return [{ label: links.sla, to: '/configuration/sla' }];
+    case 'portal':
+      return facts.portal.id === undefined
+        ? [{ label: links.portal, to: '/connections/portals/new' }]
+        : [{ label: links.openPortal, to: `/connections/portals/${facts.portal.id}` }];
+    case 'moving':
+      return [
+        { label: links.apiImport, to: '/import/api/new' },
+        { label: links.fileImport, to: '/import' },
+      ];
     case 'invite':
-      return [{ label: links.invite, to: '/sync', search: { tab: 'invites' } }];
+      return [{ label: links.invite, to: '/administration/system', search: { tab: 'invites' } }];
     case 'mailbox':
       return facts.mailbox === undefined
         ? [{ label: links.mailbox, to: '/connections/mailboxes/new' }]
@@ -29,6 +47,6 @@ export function linksOf(t: Catalogue, step: Step, facts: SiteFacts): (RouteTarge
         { label: links.service, to: '/catalogue/new' },
       ];
     case 'backup':
-      return [{ label: links.backup, to: '/sync', search: { open: 'backup' } }];
+      return [{ label: links.backup, to: '/administration/system', search: { tab: 'backups', open: 'backup' } }];
   }
 }

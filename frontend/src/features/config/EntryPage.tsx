@@ -4,6 +4,7 @@ import { queries } from '@/bridge/queries';
 import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
 import { useText } from '@/state/language';
+import { AreaNav } from '@/ui/area';
 import { addressOf, pages, topicAddress } from './addresses';
 import { ConfigPage, type Crumb } from './ConfigPage';
 import { FileEditor } from './FileEditor';
@@ -30,24 +31,33 @@ export function EntryPage({ path, search, setSearch }: { path: string } & Omit<S
   else if (topic.path !== path) parents.push({ to: topicAddress(topic), label: t.configTopics[topic.id] });
   if (isSlaOptions(path))
     parents.push({ ...addressOf(slaPolicyPath(path)), label: entryName(t, slaPolicyPath(path), files) });
+  const brandingTabs = [
+    { to: '/configuration/branding', label: t.configPages.brand },
+    { to: '/configuration/letterhead', label: t.configTopics.letterhead },
+  ];
   return (
     <ConfigPage title={title} parents={parents} bare>
       {(state) => (
-        <FileEditor
-          key={path}
-          path={path}
-          name={title}
-          exists={exists}
-          problems={state.problems}
-          notices={state.notices}
-          showsCode={firstParam(search['view']) === 'yaml'}
-          showCode={(isShown) => {
-            setSearch({ file: search['file'], view: isShown ? 'yaml' : '' });
-          }}
-          initialLine={Number(firstParam(search['line'])) || 0}
-          onRemoved={() => void navigate({ to: parents.at(-1)?.to ?? pages.changes })}
-          open={open}
-        />
+        <>
+          {(topic?.partOf ?? topic?.id) === 'branding' && (
+            <AreaNav label={t.configTopics.branding} links={brandingTabs} />
+          )}
+          <FileEditor
+            key={path}
+            path={path}
+            name={title}
+            exists={exists}
+            problems={state.problems}
+            notices={state.notices}
+            showsCode={firstParam(search['view']) === 'yaml'}
+            showCode={(isShown) => {
+              setSearch({ file: search['file'], view: isShown ? 'yaml' : '' });
+            }}
+            initialLine={Number(firstParam(search['line'])) || 0}
+            onRemoved={() => void navigate({ to: parents.at(-1)?.to ?? pages.changes })}
+            open={open}
+          />
+        </>
       )}
     </ConfigPage>
   );

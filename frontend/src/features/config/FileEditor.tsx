@@ -13,12 +13,14 @@ import { Loaded } from '@/ui/states';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import type { Jump } from '@/records/editor/CodeEditor';
 import { CodeView } from './CodeView';
+import { ChangeList, useChangeWords } from './ChangeList';
 import classes from './config.module.css';
 import { DeleteButton } from './DeleteButton';
 import { FileForm, type FileFormHandle, hasForm } from './FileForm';
 import { NoticeList, ProblemList } from './ProblemList';
 import { isDeletable } from './topicList';
 import { draftKey, isUnsavedText, type UnsavedText } from './unsavedText';
+import { usePublishFile } from './usePublishFile';
 
 interface FileEditorProps {
   path: string;
@@ -66,27 +68,31 @@ function withFile(files: ConfigFileInfo[], path: string, text: string): ConfigFi
 function useSaveFile(path: string, onSaved: (text: string, commit: string) => void) {
   const t = useText();
   const client = useQueryClient();
-  return useAction((body: { text: string; base: string }) => api.saveConfigFile(path, body), {
-    onSuccess: ({ problems, notices, commit }, { text }) => {
-      if (text === '') client.removeQueries({ queryKey: keys.configFile(path, '') });
-      else
-        client.setQueryData(keys.configFile(path, ''), (old: ConfigFile | undefined) => ({
-          path,
-          ...old,
-          text,
-          commit,
-        }));
-      client.setQueryData(keys.config, (old: ConfigStatus | undefined) =>
-        old === undefined
-          ? old
-          : { ...old, files: withFile(old.files, path, text), problems: problems ?? [], notices: notices ?? [] },
-      );
-      void client.invalidateQueries({ queryKey: keys.configAll });
-      onSaved(text, commit);
-      if (text === '') toast({ tone: 'good', message: t.config.removed });
-      else if ((problems ?? []).length === 0) toast({ tone: 'good', message: t.config.saved });
+  return useAction(
+    ({ text, base }: { text: string; base: string; publishes: boolean }) => api.saveConfigFile(path, { text, base }),
+    {
+      onSuccess: ({ problems, notices, commit }, { text, publishes }) => {
+        if (text === '') client.removeQueries({ queryKey: keys.configFile(path, '') });
+        else
+          client.setQueryData(keys.configFile(path, ''), (old: ConfigFile | undefined) => ({
+            path,
+            ...old,
+            text,
+            commit,
+          }));
+        client.setQueryData(keys.config, (old: ConfigStatus | undefined) =>
+          old === undefined
+            ? old
+            : { ...old, files: withFile(old.files, path, text), problems: problems ?? [], notices: notices ?? [] },
+        );
+        void client.invalidateQueries({ queryKey: keys.configAll });
+        onSaved(text, commit);
+        if (publishes) return;
+        if (text === '') toast({ tone: 'good', message: t.config.removed });
+        else if ((problems ?? []).length === 0) toast({ tone: 'good', message: t.config.saved });
+      },
     },
-  });
+  );
 }
 
 interface EditorProps extends FileEditorProps {
@@ -134,14 +140,17 @@ function Editor({
         : { text: next, base: typed?.base ?? file.commit, from: typed?.from ?? file.text },
     );
   };
-  const saveText = (latest: string) => {
+  const publication = usePublishFile(file.path, name);
+  const changes = useChangeWords(file.path, file.text, text, dirty && !showsCode);
+  const saveText = (latest: string, publishes: boolean) => {
     if (latest === file.text) toast({ tone: 'idle', message: t.config.nothingToSave });
     else
       saving.mutate(
-        { text: latest, base: typed?.base ?? file.commit },
+        { text: latest, base: typed?.base ?? file.commit, publishes },
         {
           onSuccess: () => {
-            if (latest === '') onRemoved();
+            if (publishes) publication.mutate();
+            else if (latest === '') onRemoved();
           },
         },
       );
@@ -156,10 +165,10 @@ function Editor({
     toast({ tone: 'bad', message: t.config.unfinishedInput });
     return null;
   };
-  const save = () => {
+  const save = (publishes = false) => {
     if (saving.isPending || awaitsForm.current) return;
     if (form.current === null) {
-      saveText(text);
+      saveText(text, publishes);
       return;
     }
     // The click on the button is what takes the focus from a form input, so that input's edit is still on its way into the text.
@@ -169,10 +178,11 @@ function Editor({
       if (latest === null) return;
       // An input that was removed while it had the focus never reports that typing has ended.
       setTypingInForm(false);
-      saveText(latest);
+      saveText(latest, publishes);
     });
   };
   const canSave = dirty || isTypingInForm;
+  const offersPublishing = (publication.isOffered || publication.isPending) && !showsCode;
   const chooseView = async (chosen: string) => {
     await form.current?.settledText();
     setJump(null);
@@ -215,13 +225,27 @@ function Editor({
             </Button>
           )}
           <Button
-            onClick={save}
+            onClick={() => {
+              save();
+            }}
             loading={saving.isPending}
             disabled={!canSave}
-            variant={canSave ? 'filled' : 'default'}
+            variant={canSave && !offersPublishing ? 'filled' : 'default'}
           >
             {t.config.saveFile}
           </Button>
+          {offersPublishing && (
+            <Button
+              onClick={() => {
+                save(true);
+              }}
+              loading={publication.isPending}
+              disabled={!canSave}
+              variant={canSave ? 'filled' : 'default'}
+            >
+              {t.configChanges.publish}
+            </Button>
+          )}
         </span>
       </div>
       {changedElsewhere && (
@@ -272,13 +296,16 @@ function Editor({
           problems={problems}
           jump={jump}
           write={write}
-          save={save}
+          save={() => {
+            save();
+          }}
         >
           {(current) => <ProblemList problems={current} open={goTo} showsYamlKeys />}
         </CodeView>
       ) : (
         <ProblemList problems={problems} open={goTo} />
       )}
+      <ChangeList lines={changes} />
       <NoticeList notices={notices.filter((notice) => notice.file === file.path)} open={goTo} />
     </div>
   );

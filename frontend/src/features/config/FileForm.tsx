@@ -18,6 +18,8 @@ import { DraftImpact } from './DraftImpact';
 import { ExportsForm } from './ExportsForm';
 import { FieldsForm } from './FieldsForm';
 import type { UpdateValue } from './formValue';
+import { LinkButtonsForm } from './LinkButtonsForm';
+import { ModulesForm } from './ModulesForm';
 import { withKeyLabels } from './keyLabels';
 import classes from './sla.module.css';
 import { WorkflowForm } from './WorkflowForm';
@@ -96,6 +98,14 @@ const forms: readonly FormDefinition[] = [
   {
     pathPattern: /^mail\/wording\.yaml$/,
     show: ({ form, change }) => <MailTemplatesForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^interface\/modules\.yaml$/,
+    show: ({ form, change }) => <ModulesForm value={form.value} change={change} />,
+  },
+  {
+    pathPattern: /^interface\/link-buttons\.yaml$/,
+    show: ({ form, change }) => <LinkButtonsForm value={form.value} change={change} />,
   },
   {
     pathPattern: /^categories\.yaml$/,

@@ -4,6 +4,7 @@ import type { ConfigStatus } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { useText } from '@/state/language';
 import { RelativeTime } from '@/ui/RelativeTime';
+import { useIsOffered } from '@/records/useIsOffered';
 import { pages, topicAddress } from './addresses';
 import { ConfigPage } from './ConfigPage';
 import { Marks } from './Marks';
@@ -23,16 +24,16 @@ interface Destination {
 const isRoleFile = (path: string) => /^(roles\.yaml|rights\/|access\/duties\.yaml)/.test(path);
 
 /** Returns the pages that the overview links to, in their order within each group. */
-function destinations(t: Catalogue): Destination[] {
+function destinations(t: Catalogue, listed: readonly Topic[]): Destination[] {
   const { about } = t.configPages;
   return [
     { to: pages.roles, group: 'access', label: t.roles.title, description: about.roles, covers: isRoleFile },
-    ...topics.map((topic) => ({
+    ...listed.map((topic) => ({
       to: topicAddress(topic),
       group: topic.group,
       label: t.configTopics[topic.id],
       description: about[topic.id],
-      covers: (path: string) => topicOf(path) === topic,
+      covers: (path: string) => topicOf(path) === topic || topicOf(path)?.partOf === topic.id,
     })),
     {
       to: pages.automationReview,
@@ -61,7 +62,11 @@ function destinations(t: Catalogue): Destination[] {
 /** The first page of the configuration: every topic in groups, and who published the active version. */
 export function Overview() {
   const t = useText();
-  const all = destinations(t);
+  const isOffered = useIsOffered();
+  const all = destinations(
+    t,
+    topics.filter((topic) => topic.partOf === undefined && isOffered(topic)),
+  );
   return (
     <ConfigPage title={t.config.title}>
       {(state) => (

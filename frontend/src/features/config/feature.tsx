@@ -1,8 +1,8 @@
-import { IconCategory, IconTool } from '@tabler/icons-react';
+import { IconCategory, IconExternalLink, IconLayoutGridAdd, IconPalette, IconTool } from '@tabler/icons-react';
 import type { Feature, NavEntry } from '@/records/feature';
 import { lazyComponents } from '@/records/lazyComponents';
 import { addressOf, overviewAddress, pages, topicAddress } from './addresses';
-import { topics, topicSynonyms } from './topicList';
+import { type Topic, topics, topicSynonyms } from './topicList';
 
 const {
   AutomationReviewScreen,
@@ -19,19 +19,36 @@ const categories = addressOf('categories.yaml').to;
 
 const destinations: readonly Omit<NavEntry, 'icon'>[] = [
   { to: pages.roles, label: (t) => t.roles.matrix, synonyms: (t) => t.roles.synonyms },
-  ...topics.map((topic): Omit<NavEntry, 'icon'> => ({
-    to: topicAddress(topic),
-    label: (t) => t.configTopics[topic.id],
-    synonyms: (t) => topicSynonyms(t, topic),
-  })),
+  ...topics
+    .filter(({ id }) => !['modules', 'branding', 'linkButtons'].includes(id))
+    .map((topic): Omit<NavEntry, 'icon'> => ({
+      ...(topic.module && { module: topic.module }),
+      to: topicAddress(topic),
+      label: (t) => t.configTopics[topic.id],
+      synonyms: (t) => topicSynonyms(t, topic),
+    })),
   { to: pages.automationReview, label: (t) => t.automationReview.title },
-  { to: pages.runbooks, label: (t) => t.config.runbooks },
+  { to: pages.runbooks, label: (t) => t.config.runbooks, needs: ['ticket.create'] },
   { to: pages.changes, label: (t) => t.configPages.palette.draft },
   { to: pages.history, label: (t) => t.configPages.palette.history },
   { to: pages.files, label: (t) => t.configPages.palette.files },
 ];
 
+/** Returns the entry of a topic that the Administration page links to. */
+function topicEntry(id: Topic['id'], icon: NavEntry['icon']): NavEntry {
+  const topic = topics.find((candidate) => candidate.id === id);
+  return {
+    to: topic === undefined ? overviewAddress : topicAddress(topic),
+    label: (t) => t.configTopics[id],
+    synonyms: (t) => (topic === undefined ? '' : topicSynonyms(t, topic)),
+    about: (t) => t.configPages.about[id],
+    icon,
+    group: 'administration',
+  };
+}
+
 export const config: Feature = {
+  needs: ['config.publish'],
   kinds: [
     {
       kind: 'repository',
@@ -56,9 +73,12 @@ export const config: Feature = {
       synonyms: (t) => t.synonyms.screens.configuration,
       icon: IconTool,
       group: 'administration',
-      usedWith: ['config.publish'],
+      about: (t) => t.administration.about.configuration,
       key: 'f',
     },
+    topicEntry('modules', IconLayoutGridAdd),
+    topicEntry('branding', IconPalette),
+    topicEntry('linkButtons', IconExternalLink),
   ],
   paletteEntries: destinations.map((destination) => ({ ...destination, icon: IconTool })),
   screens: [

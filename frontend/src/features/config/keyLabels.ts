@@ -27,6 +27,13 @@ const labelsByFolder: Record<string, KeyLabels> = {
     ['title', t.formBuilder.requestTitle],
     ['questions', t.formBuilder.questions],
   ],
+  interface: ({ modules, linkButtons, configTopics }) => [
+    ...Object.entries(modules.names),
+    ['buttons', configTopics.linkButtons],
+    ['schemes', linkButtons.schemes],
+    ['address', linkButtons.address],
+    ['show_on', linkButtons.showOn],
+  ],
   paper: (t) => [
     ['organisation', t.mailDesign.branding.name],
     ['lines', t.mailDesign.letterhead.lines],
@@ -34,8 +41,12 @@ const labelsByFolder: Record<string, KeyLabels> = {
   templates: (t) => [['fields', t.recurring.fieldValues]],
 };
 
+/** Returns what a file's form calls its keys. */
+export const keyLabelsOf = (t: Catalogue, path: string): ReadonlyMap<string, string> =>
+  new Map(lookUp(labelsByFolder, path.split('/')[0] ?? '')?.(t));
+
 /** Replaces the quoted keys in a validation problem of a file with their labels in the file's form. */
 export function withKeyLabels(t: Catalogue, path: string, problem: string): string {
-  const labels = new Map(lookUp(labelsByFolder, path.split('/')[0] ?? '')?.(t));
+  const labels = keyLabelsOf(t, path);
   return problem.replaceAll(/(?<=[“„])\w+(?=[”“])/g, (key) => labels.get(key) ?? key);
 }

@@ -1,4 +1,5 @@
 import { type Catalogue, lookUp } from '@/lib/i18n';
+import type { ModuleKey } from '@/state/modules';
 
 export const topicGroups = ['tickets', 'serviceLevels', 'automation', 'services', 'access', 'documents'] as const;
 
@@ -15,6 +16,10 @@ export interface Topic {
   second?: { slug: string; path: string; forNew?: true };
   /** Set if an entry is named after the record type that it is for, and not by a label. */
   perKind?: true;
+  /** The module whose switch hides it. */
+  module?: ModuleKey;
+  /** The topic on whose page it is a tab, instead of being listed itself. */
+  partOf?: 'branding';
 }
 
 export const topics: readonly Topic[] = [
@@ -38,21 +43,35 @@ export const topics: readonly Topic[] = [
   },
   { id: 'sla', slug: 'sla', group: 'serviceLevels', path: 'sla/', second: { slug: 'options', path: 'levels/' } },
   { id: 'calendars', slug: 'calendars', group: 'serviceLevels', path: 'calendars/' },
-  { id: 'changesPeriods', slug: 'maintenance-windows', group: 'serviceLevels', path: 'changes/periods/' },
+  {
+    id: 'changesPeriods',
+    slug: 'maintenance-windows',
+    group: 'serviceLevels',
+    path: 'changes/periods/',
+    module: 'changes',
+  },
   { id: 'automation', slug: 'automation', group: 'automation', path: 'automation/' },
   { id: 'recurring', slug: 'recurring', group: 'automation', path: 'recurring/' },
   { id: 'macros', slug: 'macros', group: 'automation', path: 'macros/' },
   { id: 'replies', slug: 'canned-responses', group: 'automation', path: 'replies/' },
   { id: 'forms', slug: 'request-forms', group: 'services', path: 'forms/' },
-  { id: 'classes', slug: 'asset-classes', group: 'services', path: 'classes/' },
-  { id: 'precedence', slug: 'source-precedence', group: 'services', path: 'inventory/precedence.yaml' },
+  { id: 'classes', slug: 'asset-classes', group: 'services', path: 'classes/', module: 'assets' },
+  {
+    id: 'precedence',
+    slug: 'source-precedence',
+    group: 'services',
+    path: 'inventory/precedence.yaml',
+    module: 'assets',
+  },
   { id: 'choices', slug: 'choice-lists', group: 'services', path: 'choices.yaml' },
   { id: 'restrictions', slug: 'restrictions', group: 'access', path: 'restrictions/defaults.yaml' },
   { id: 'exports', slug: 'exports', group: 'access', path: 'access/exports.yaml' },
   { id: 'signIn', slug: 'sign-in', group: 'access', path: 'computers/sign-in.yaml' },
   { id: 'branding', slug: 'branding', group: 'documents', path: 'branding/branding.yaml' },
   { id: 'mailWording', slug: 'email-templates', group: 'documents', path: 'mail/wording.yaml' },
-  { id: 'letterhead', slug: 'letterhead', group: 'documents', path: 'paper/letterhead.yaml' },
+  { id: 'letterhead', slug: 'letterhead', group: 'documents', path: 'paper/letterhead.yaml', partOf: 'branding' },
+  { id: 'modules', slug: 'modules', group: 'access', path: 'interface/modules.yaml' },
+  { id: 'linkButtons', slug: 'link-buttons', group: 'automation', path: 'interface/link-buttons.yaml' },
 ];
 
 export const isFolder = (path: string): boolean => path.endsWith('/');

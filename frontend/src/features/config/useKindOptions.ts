@@ -6,6 +6,7 @@ import { useText } from '@/state/language';
 export function useKindOptions(isOffered: (kind: ResolvedKind) => boolean, form: 'singular' | 'plural') {
   const t = useText();
   return useAllKinds()
+    .filter(({ isHidden }) => !isHidden)
     .filter((kind) => hasOwnPage(kind) && isOffered(kind))
     .map(({ kind, texts }) => ({ value: kind, label: texts(t)[form] }))
     .sort((a, b) => compareNames(a.label, b.label));

@@ -11,6 +11,8 @@ import { ToneBadge } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { mayCreate, useKind } from '@/records/kinds';
+import { portalStatusQuery } from '@/bridge/portalStatus';
+import { inBrowserSession } from '@/lib/browserSession';
 
 /** Returns a connection with its status; undefined while loading or if there is none with that id. */
 export function useConnection(id: string) {
@@ -40,6 +42,7 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
   if (view.connection.kind === 'browser_access') return <span>{t.browserAccess.served}</span>;
   if (isStale && view.connection.kind === 'portal') return <ToneBadge {...stateBadges.stale} label={messages.stale} />;
   if (view.jobs.length === 0 && view.connection.kind === 'channel') return <span>{t.channels.modemStatus}</span>;
+  if (view.connection.kind === 'portal' && !inBrowserSession()) return <PortalReach id={view.connection.id} />;
   if (view.jobs.length === 0)
     return <span>{view.connection.kind === 'portal' ? messages.served : messages.noServer}</span>;
   return (
@@ -62,6 +65,24 @@ export function ConnectionJobs({ view }: { view: ConnectionView }) {
         );
       })}
       {view.waiting > 0 && <span>{messages.waiting({ count: view.waiting })}</span>}
+    </Stack>
+  );
+}
+
+/** Says whether this device reaches a portal at its public address, and what to do if it does not. */
+function PortalReach({ id }: { id: string }) {
+  const messages = useText().connections;
+  const { data, isFetching, refetch } = useQuery(portalStatusQuery);
+  if (data === undefined) return <span aria-busy={isFetching}>{messages.checkingPortal}</span>;
+  if (data.id !== id) return <span>{messages.otherPortal}</span>;
+  if (data.reachable) return <ToneBadge {...stateBadges.works} label={messages.portalReachable} />;
+  return (
+    <Stack gap={4} align="start">
+      <ToneBadge {...stateBadges.fails} label={messages.portalUnreachable} />
+      <div>{data.advice}</div>
+      <Button size="compact-sm" variant="default" loading={isFetching} onClick={() => void refetch()}>
+        {messages.checkAgain}
+      </Button>
     </Stack>
   );
 }

@@ -45,16 +45,7 @@ const mailboxes: KindConfig = {
 
 const portals: KindConfig = {
   ...standardKind('portal', IconWorld, '/connections/portals'),
-  formFields: [
-    'title',
-    'description',
-    'url',
-    'house_colour',
-    'house_domains',
-    'portal_directory',
-    'oidc_issuer',
-    'client_id',
-  ],
+  formFields: ['title', 'description', 'url', 'house_domains', 'portal_directory', 'oidc_issuer', 'client_id'],
   alwaysShownFields: ['url', 'house_domains', 'paused'],
   topSections: [ConnectionStatus, SecretInput],
   list,
@@ -214,9 +205,16 @@ export const connection: Feature = {
       synonyms: (t) => t.synonyms.screens.integrations,
       icon: IconPlugConnected,
       group: 'administration',
-      usedWith: ['config.publish', 'cluster.manage'],
+      needs: ['config.publish', 'cluster.manage'],
+      about: (t) => t.administration.about.integrations,
     },
-    { to: '/spam', label: (t) => t.spam.title, synonyms: (t) => t.spam.synonyms, icon: IconMailOff },
+    {
+      to: '/spam',
+      label: (t) => t.spam.title,
+      synonyms: (t) => t.spam.synonyms,
+      icon: IconMailOff,
+      usedWith: ['ticket.edit'],
+    },
   ],
   paletteEntries: [tokens, mails].map(listEntry),
   screens: [

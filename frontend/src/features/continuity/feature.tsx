@@ -28,6 +28,7 @@ const roles: KindConfig = {
 };
 
 export const continuity: Feature = {
+  module: 'continuity',
   kinds: [analyses, roles],
   navEntries: [
     {

@@ -71,6 +71,7 @@ const suppliers: KindConfig = {
 };
 
 export const contract: Feature = {
+  module: 'contracts',
   kinds: [contracts, licences, suppliers],
   navEntries: [
     {

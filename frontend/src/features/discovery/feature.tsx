@@ -8,6 +8,7 @@ const { FindingsScreen, MapScreen, RangeScreen, RangesScreen } = lazyComponents(
 const list = { to: '/discovery' };
 
 export const discovery: Feature = {
+  module: 'discovery',
   kinds: ['discovery_range', 'discovery_scan', 'discovery_finding'].map((kind) => ({
     kind,
     icon: IconRadar2,

@@ -11,7 +11,7 @@ export const exchange: Feature = {
       label: (t) => t.navigation.importExport,
       synonyms: (t) => t.synonyms.screens.importExport,
       icon: IconArrowsExchange,
-      group: 'administration',
+      about: (t) => t.administration.about.import,
       usedWith: ['ticket.import', 'record.export'],
       key: 'x',
     },

@@ -222,6 +222,7 @@ const soaKinds = (['soa', 'soa_entry'] as const).map((kind): KindConfig => ({
 }));
 
 export const governance: Feature = {
+  module: 'governance',
   kinds: [...kinds, ...soaKinds],
   navEntries: [
     {

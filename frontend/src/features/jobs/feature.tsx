@@ -15,6 +15,7 @@ const visits: KindConfig = {
 };
 
 export const jobs: Feature = {
+  module: 'field_service',
   kinds: [visits],
   navEntries: [
     {

@@ -16,6 +16,7 @@ import { ConfirmButton } from '@/ui/ConfirmButton';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import { editedField } from './draftFields';
 import classes from './knowledge.module.css';
+import { RenderedComparison } from './RenderedComparison';
 
 const versions = ['draft', 'published', 'comparison'] as const;
 export type Version = (typeof versions)[number];
@@ -112,6 +113,10 @@ export function DraftComparison({ article }: { article: ArticleView }) {
   const t = useText();
   return (
     <section aria-label={t.articleDraft.comparison}>
+      <RenderedComparison
+        published={rawText(fieldNamed(article, 'body')?.value)}
+        draft={rawText(editedField(article, 'body')?.value)}
+      />
       {(['title', 'body'] as const).map((name) => {
         const published = rawText(fieldNamed(article, name)?.value);
         const draft = rawText(editedField(article, name)?.value);

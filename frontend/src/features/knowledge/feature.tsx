@@ -19,6 +19,7 @@ const articles: KindConfig = {
 const knowledgeLabel = (t: Catalogue) => t.navigation.knowledge;
 
 export const knowledge: Feature = {
+  module: 'knowledge',
   kinds: [articles],
   navEntries: [
     {

@@ -44,6 +44,7 @@ const inspections: KindConfig = {
 };
 
 export const maintenance: Feature = {
+  module: 'maintenance',
   kinds: [plans, items, inspections],
   navEntries: [
     {

@@ -17,6 +17,7 @@ const majors: KindConfig = {
 };
 
 export const major: Feature = {
+  module: 'continuity',
   kinds: [majors],
   paletteEntries: [listEntry(majors)],
   screens: recordScreens(majors),

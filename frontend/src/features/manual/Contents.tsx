@@ -9,6 +9,7 @@ import { useMay } from '@/state/metadata';
 import { tourStep } from '@/state/tour';
 import { Page, Section } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
+import { useIsManualPageOffered } from '@/state/modules';
 import classes from './manual.module.css';
 
 const guides = ['start', 'user', 'admin', 'reference'] as const;
@@ -17,6 +18,7 @@ const guides = ['start', 'user', 'admin', 'reference'] as const;
 export function Contents() {
   const t = useText();
   const language = useLanguage();
+  const isOffered = useIsManualPageOffered();
   const isAdministrator = useMay('config.publish');
   const [search, setSearch] = useInputState('');
   const query = useQuery(helpQueries.pages(language, search.trim()));
@@ -62,7 +64,7 @@ export function Contents() {
                 <Section key={guide} title={t.help.guides[guide]}>
                   <ul className={classes.contents}>
                     {pages
-                      .filter((page) => page.guide === guide)
+                      .filter((page) => page.guide === guide && isOffered(page))
                       .map(({ name, title, language: pageLanguage }) => (
                         <li key={name} lang={pageLanguage}>
                           <Link to="/manual/$name" params={{ name }}>

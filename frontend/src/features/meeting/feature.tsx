@@ -15,6 +15,7 @@ const meetings: KindConfig = {
 };
 
 export const meeting: Feature = {
+  module: 'changes',
   kinds: [meetings],
   navEntries: [{ ...listEntry(meetings), group: 'changes', usedWith: ['meeting.edit'] }],
   screens: recordScreens(meetings),

@@ -65,6 +65,7 @@ const rules: KindConfig = {
 };
 
 export const monitoring: Feature = {
+  module: 'monitoring',
   kinds: [alerts, checks, histories, sources, rules, rotas, covers],
   navEntries: [
     {

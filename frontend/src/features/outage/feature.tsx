@@ -15,6 +15,7 @@ const outages: KindConfig = {
 };
 
 export const outage: Feature = {
+  module: 'continuity',
   kinds: [outages],
   paletteEntries: [
     {

@@ -23,6 +23,8 @@ import { PendingDot } from '@/ui/PendingDot';
 import { fieldNamed, RecordPage } from '@/records/page/RecordPage';
 import { FewReadersNotice } from '@/records/restriction/FewReadersNotice';
 import { LoadedRecord } from '@/records/LoadedRecord';
+import { InModule } from '@/records/InModule';
+import { LinkButtons } from '@/records/LinkButtons';
 import { Absences } from './Absences';
 import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
@@ -75,6 +77,7 @@ function PersonPage({ kind, record }: { kind: 'person' | 'team'; record: RecordV
       back={{ to: '/people', ...(kind === 'person' ? {} : { search: { kind } }) }}
       sideTitle={t.people.properties}
       properties={properties}
+      lead={kind === 'person' && <LinkButtons id={record.id} />}
     >
       {(edits) => (
         <>
@@ -89,13 +92,21 @@ function PersonPage({ kind, record }: { kind: 'person' | 'team'; record: RecordV
           )}
           {kind === 'person' && <LeaverCredentials about={record.id} />}
           {absences !== undefined && <Absences person={record.id} field={absences} edits={edits} />}
-          {kind === 'person' && <AssignedAssets person={record} />}
+          {kind === 'person' && (
+            <InModule name="assets">
+              <AssignedAssets person={record} />
+            </InModule>
+          )}
           {kind === 'team' && <TeamAvailability team={record} />}
           <RelatedTickets kind={kind} id={record.id} />
           {roles !== undefined && <Roles field={roles} edits={edits} />}
           {kind === 'person' && <SignInMethods person={record.id} />}
           {kind === 'person' && <Phones person={record.id} />}
-          {kind === 'person' && <PersonAccess id={record.id} />}
+          {kind === 'person' && (
+            <InModule name="governance">
+              <PersonAccess id={record.id} />
+            </InModule>
+          )}
         </>
       )}
     </RecordPage>

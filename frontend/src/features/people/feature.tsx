@@ -57,6 +57,7 @@ export const people: Feature = {
     {
       to: '/people',
       label: peopleLabel,
+      about: (t) => t.administration.about.people,
       synonyms: (t) => t.synonyms.screens.people,
       icon: IconUsers,
       group: 'organisation',

@@ -40,6 +40,7 @@ const events: KindConfig = {
 };
 
 export const plan: Feature = {
+  module: 'continuity',
   kinds: [plans, steps, events],
   paletteEntries: [plans, events].map(listEntry),
   screens: [

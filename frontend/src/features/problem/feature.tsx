@@ -16,6 +16,7 @@ const problems: KindConfig = {
 };
 
 export const problem: Feature = {
+  module: 'problems',
   kinds: [problems],
   navEntries: [
     {

@@ -17,6 +17,7 @@ const releases: KindConfig = {
 };
 
 export const release: Feature = {
+  module: 'changes',
   kinds: [releases],
   navEntries: [{ ...listEntry(releases), group: 'changes', usedWith: ['release.edit'] }],
   screens: recordScreens(releases),

@@ -10,6 +10,7 @@ import type { ScreenProps } from '@/records/feature';
 import { Empty, Loaded } from '@/ui/states';
 import { Select } from '@/ui/inputs/Select';
 import { useSiteFocus } from '@/state/siteFocus';
+import { useHiddenModules } from '@/state/modules';
 import { DashboardEditor } from './DashboardEditor';
 import { scopes } from './scopes';
 import { PeriodSelector, ScopeSelector, TableSwitch } from './Selectors';
@@ -18,6 +19,8 @@ import classes from './dashboards.module.css';
 import { DashboardTile } from './DashboardTile';
 import { Wallboard } from './Wallboard';
 import { ReportsNav } from './ReportsNav';
+
+const figuresByModule: Readonly<Record<string, readonly string[]>> = { finance: ['cost'], changes: ['change_success'] };
 
 /**
  * Shows the selected dashboard's tiles for the period and filters in the URL. It can switch to the editor or the wallboard, and exports the
@@ -29,7 +32,9 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const [table, setTable] = useState(false);
   const [editing, { open: startEditing, close: stopEditing }] = useDisclosure();
   const all = query.data?.dashboards ?? [];
-  const dashboard = all.find(({ key }) => key === search['board']) ?? all[0];
+  const dashboard =
+    all.find(({ key }) => key === search['board']) ?? all.find(({ key }) => key === query.data?.default) ?? all[0];
+  const hiddenFigures = useHiddenModules().keys.flatMap((key) => figuresByModule[key] ?? []);
   const time = {
     period: firstParam(search['period']) || (dashboard?.period ?? ''),
     from: firstParam(search['from']),
@@ -110,11 +115,13 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
               </Group>
               {dashboard.tiles?.length === 0 && <Empty title={t.charts.noTiles} />}
               <div key={dashboard.key} className={classes.grid}>
-                {dashboard.tiles?.map((tile, i) => (
-                  <div key={i} data-width={tile.width ?? 1}>
-                    <DashboardTile tile={tile} time={time} filters={narrowed} table={table} />
-                  </div>
-                ))}
+                {dashboard.tiles
+                  ?.filter(({ figure }) => !hiddenFigures.includes(figure))
+                  .map((tile, i) => (
+                    <div key={i} data-width={tile.width ?? 1}>
+                      <DashboardTile tile={tile} time={time} filters={narrowed} table={table} />
+                    </div>
+                  ))}
               </div>
             </>
           )

@@ -2,6 +2,7 @@ import { explorerPath } from '@/bridge/reports';
 import { useText } from '@/state/language';
 import { AreaNav } from '@/ui/area';
 import { useKind } from '@/records/kinds';
+import { useModule } from '@/state/modules';
 
 export { explorerPath };
 
@@ -22,7 +23,9 @@ export function ReportsNav() {
     useKind('improvement'),
     useKind('customer'),
     useKind('service_review'),
-  ];
+  ].filter(({ isHidden }) => !isHidden);
+  const hasFinance = useModule('finance');
+  const hasReviews = useModule('service_reviews');
   return (
     <AreaNav
       label={t.reports.title}
@@ -31,8 +34,9 @@ export function ReportsNav() {
         { to: '/figures', label: t.reports.dashboards },
         { to: explorerPath, label: t.reportBuilder.title },
         ...kinds.map(({ list, texts }) => ({ to: list.to, label: texts(t).plural })),
-        { to: '/figures/money', label: t.reports.finance },
-        { to: '/figures/portfolio', label: t.reports.portfolio },
+        { to: '/figures/ratings', label: t.ratings.title },
+        ...(hasFinance ? [{ to: '/figures/money', label: t.reports.finance }] : []),
+        ...(hasReviews ? [{ to: '/figures/portfolio', label: t.reports.portfolio }] : []),
         { to: '/figures/suggestions', label: t.routing.accuracyTab },
       ]}
     />

@@ -138,15 +138,10 @@ function NearbyDiscovery() {
   );
 }
 
-/** Links to the configuration, people, import and sync screens, and opens the shortcut overview. */
+/** Links to the sync screen, and opens the shortcut overview. */
 function RelatedLinks() {
   const t = useText();
-  const links: [to: string, name: string, hint: string][] = [
-    ['/configuration', t.settings.configuration, t.settings.configurationHint],
-    ['/people', t.settings.people, t.settings.peopleHint],
-    ['/import', t.settings.importExport, t.settings.importExportHint],
-    ['/sync', t.settings.sync, t.settings.syncHint],
-  ];
+  const links: [to: string, name: string, hint: string][] = [['/sync', t.settings.sync, t.settings.syncHint]];
   const showShortcuts = () => {
     activeShortcuts
       .get()

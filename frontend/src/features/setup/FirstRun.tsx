@@ -1,6 +1,6 @@
 import { Button, Checkbox, TextInput, Textarea, UnstyledButton } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { IconArrowLeft, IconBuilding, IconTicket, type Icon } from '@tabler/icons-react';
+import { IconArrowLeft, IconBuilding, IconEye, IconTicket, type Icon } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
 import { api } from '@/bridge/api';
 import type { Setup } from '@/bridge/api.gen';
@@ -17,8 +17,12 @@ import { FieldInput } from '@/records/fields/FieldInput';
 import { EncryptionOptions, useEncryptionChoice } from './EncryptionOptions';
 import classes from './setup.module.css';
 import { SetupError } from './SetupError';
-import { tourStep } from '@/state/tour';
 import { Form, SubmitButton, useForm } from '@/ui/Form';
+import { post } from '@/bridge/http';
+import { ModuleChoice } from '@/entities/modules/ModuleChoice';
+import { basicModules, type ModuleKey } from '@/state/modules';
+import { restartInterface } from '@/state/restart';
+import { useAction } from '@/state/useAction';
 
 type SetupMode = 'choose' | 'start' | 'join';
 
@@ -79,9 +83,11 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
 /** Returns the computer's time zone. UTC usually indicates a server or container, so the browser's zone is used instead. */
 const detectedZone = ({ zone = 'UTC' }: Setup): string => (zone === 'UTC' ? browserZone() : zone);
 
-/** Two buttons: start a new site, or join one with an invite. */
+/** Three buttons: start a new site, join one with an invite, or explore the sample. */
 function ModeChooser({ onChoose }: { onChoose: (mode: SetupMode) => void }) {
   const t = useText();
+  const language = useLanguage();
+  const explore = useAction(() => post('/setup/sample', { query: { language } }), { onSuccess: restartInterface });
   return (
     <div className="stack" role="group" aria-label={t.setup.choose}>
       <ModeButton
@@ -99,6 +105,14 @@ function ModeChooser({ onChoose }: { onChoose: (mode: SetupMode) => void }) {
         hint={t.setup.joinHint}
         onClick={() => {
           onChoose('join');
+        }}
+      />
+      <ModeButton
+        icon={IconEye}
+        title={t.setup.sample}
+        hint={explore.isPending ? t.setup.samplePending : t.setup.sampleHint}
+        onClick={() => {
+          if (!explore.isPending) explore.run();
         }}
       />
     </div>
@@ -140,12 +154,12 @@ interface StartDraft {
   /** Unset until the user chooses a currency other than the locale's. */
   currency?: string;
   starter: boolean;
-  sample: boolean;
+  modules?: ModuleKey[];
 }
 
 /** Reports whether a stored value has the shape of the unsubmitted form that creates a new site. */
 function isStartDraft(value: unknown): value is StartDraft {
-  return hasKeys(value, 'name', 'code', 'person', 'starter', 'sample');
+  return hasKeys(value, 'name', 'code', 'person', 'starter');
 }
 
 interface FormProps {
@@ -153,34 +167,29 @@ interface FormProps {
   back: () => void;
 }
 
-/** Roughly the number of tickets that 120 people raise in three years. */
-const sampleTickets = 3000;
-
 /**
- * Creates an organisation with its first site and user, and optional starter configuration, sample data and encryption.
- * Choosing sample data also starts the tour.
+ * Creates an organisation with its first site and user, its modules, and optional starter configuration and encryption.
  */
 function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: string }) {
   const t = useText();
   const language = useLanguage();
   const [form, setForm, discardDraft] = useDraft<StartDraft>(
     'setup-start',
-    { name: '', code: '', person: '', starter: true, sample: false },
+    { name: '', code: '', person: '', starter: true },
     isStartDraft,
   );
   const zone = form.zone ?? detectedZone;
   const currency = form.currency ?? currencyOfLocale(navigator.language);
+  const modules = form.modules ?? basicModules;
   const lock = useEncryptionChoice();
   const saving = useForm(
     async () => {
       if (!lock.check() || form.name.trim() === '' || form.person.trim() === '' || !siteCodePattern.test(form.code))
         return;
-      const sampleOptions = form.sample ? { tickets: sampleTickets } : {};
       const setup = await api.startSite({
         code: form.code,
         starter: form.starter,
-        sample: form.sample,
-        ...sampleOptions,
+        modules: [...modules],
         ...lock.requestFields,
         ...(form.organisation?.trim() ? { organisation: form.organisation } : {}),
         name: form.name.trim(),
@@ -190,7 +199,6 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         currency,
       });
       discardDraft();
-      if (form.sample) tourStep.set(0);
       onReady(setup);
     },
     { inlineError: true, onError: lock.onError },
@@ -265,38 +273,37 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
           if (typeof next === 'string') setForm({ ...form, zone: next });
         }}
       />
-      {!form.sample && (
-        <FieldInput
-          spec={{
-            name: 'baseCurrency',
-            label: t.setup.currency,
-            type: 'choice',
-            rule: 'register',
-            target: '',
-            required: true,
-            choices: currencyChoices(language),
-          }}
-          description={t.setup.currencyHint}
-          value={currency}
-          onChange={(next) => {
-            if (typeof next === 'string') setForm({ ...form, currency: next });
-          }}
-        />
-      )}
+      <FieldInput
+        spec={{
+          name: 'baseCurrency',
+          label: t.setup.currency,
+          type: 'choice',
+          rule: 'register',
+          target: '',
+          required: true,
+          choices: currencyChoices(language),
+        }}
+        description={t.setup.currencyHint}
+        value={currency}
+        onChange={(next) => {
+          if (typeof next === 'string') setForm({ ...form, currency: next });
+        }}
+      />
+      <ModuleChoice
+        isBrief
+        label={t.modules.question}
+        description={t.modules.questionHint}
+        value={modules}
+        onChange={(next) => {
+          setForm({ ...form, modules: next });
+        }}
+      />
       <Checkbox
         label={t.setup.starter}
         description={t.setup.starterHint}
         checked={form.starter}
         onChange={(e) => {
           setForm({ ...form, starter: e.currentTarget.checked });
-        }}
-      />
-      <Checkbox
-        label={t.setup.sample}
-        description={t.setup.sampleHint}
-        checked={form.sample}
-        onChange={(e) => {
-          setForm({ ...form, sample: e.currentTarget.checked });
         }}
       />
       <EncryptionOptions choice={lock} />

@@ -34,7 +34,7 @@ describe('the first run', () => {
       zone: 'Europe/Paris',
       currency: 'USD',
       starter: true,
-      sample: false,
+      modules: ['assets', 'knowledge', 'continuity'],
       language: 'en',
     });
   });

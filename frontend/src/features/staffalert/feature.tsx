@@ -15,6 +15,7 @@ const staffAlerts: KindConfig = {
 };
 
 export const staffAlert: Feature = {
+  module: 'continuity',
   kinds: [staffAlerts],
   paletteEntries: [listEntry(staffAlerts)],
   screens: recordScreens(staffAlerts, { form: NewStaffAlertScreen }),

@@ -52,7 +52,7 @@ it('explains a missing name, and names the people who share a number', async () 
       ]}
     />,
   );
-  const row = await screen.findByRole('row', { name: /Name not on this device.*Sync → Devices/ });
+  const row = await screen.findByRole('row', { name: /Name not on this device.*Administration → Devices/ });
   expect(row).not.toHaveTextContent('No usable number');
   expect(screen.getByText(/number of Ana, Ben/)).toBeVisible();
 });

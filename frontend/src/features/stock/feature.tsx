@@ -39,6 +39,7 @@ const receipts: KindConfig = {
 };
 
 export const stock: Feature = {
+  module: 'assets',
   kinds: [stocktakes, supplies, models, receipts],
   navEntries: [
     {

@@ -25,7 +25,7 @@ export type HealthDialog = 'backup' | 'schedule' | 'key' | null;
 
 interface ClusterHealthProps {
   openTab: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
-  /** Rendered between the failed checks and the disaster recovery section. */
+  /** Rendered below the failed checks, instead of the disaster recovery section. */
   children?: ReactNode;
 }
 
@@ -40,7 +40,8 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
   const { report, checkCount, jobs } = useOtherProblems(health.data);
   const navigate = useNavigate();
   const asksForBackup = useRouterState({ select: ({ location }) => location.searchStr.includes('open=backup') });
-  const [open, setOpen] = useState<HealthDialog>(asksForBackup ? 'backup' : null);
+  const asksForSchedule = useRouterState({ select: ({ location }) => location.searchStr.includes('open=schedule') });
+  const [open, setOpen] = useState<HealthDialog>(asksForBackup ? 'backup' : asksForSchedule ? 'schedule' : null);
   return (
     <>
       <FailedChecks
@@ -48,102 +49,108 @@ export function ClusterHealth({ openTab, children }: ClusterHealthProps) {
         mayManage={health.data?.mayManage ?? false}
         mayCreateKey={health.data?.makesKeys ?? false}
         openTab={openTab}
-        open={setOpen}
+        open={(dialog) => {
+          // The schedule's form is a part of the recovery section.
+          if (dialog === 'schedule' && children !== undefined)
+            void navigate({ to: '/administration/system', search: { tab: 'backups', open: dialog } });
+          else setOpen(dialog);
+        }}
         recheck={() => void health.refetch()}
       />
       {report !== undefined && checkCount > 0 && <HealthProblems report={report} />}
       <FailedJobs jobs={jobs} />
-      {children}
-      <Section title={t.clusterHealth.title} hint={t.clusterHealth.hint}>
-        <Loaded query={health} lines={4}>
-          {(facts) => (
-            <dl className={classes.facts}>
-              <Fact
-                name={t.clusterHealth.health}
-                action={
-                  <Button variant="default" size="compact-sm" onClick={() => void navigate({ to: '/settings' })}>
-                    {t.errorActions.check}
-                  </Button>
-                }
-              >
-                <CheckSummary checks={facts.checks} otherProblems={checkCount + jobs.length} />
-              </Fact>
-              <Fact
-                name={t.clusterHealth.nodes}
-                action={
-                  <Button
-                    variant="default"
-                    size="compact-sm"
-                    onClick={() => {
-                      openTab('members');
+      {children ?? (
+        <Section title={t.clusterHealth.title} hint={t.clusterHealth.hint}>
+          <Loaded query={health} lines={4}>
+            {(facts) => (
+              <dl className={classes.facts}>
+                <Fact
+                  name={t.clusterHealth.health}
+                  action={
+                    <Button variant="default" size="compact-sm" onClick={() => void navigate({ to: '/settings' })}>
+                      {t.errorActions.check}
+                    </Button>
+                  }
+                >
+                  <CheckSummary checks={facts.checks} otherProblems={checkCount + jobs.length} />
+                </Fact>
+                <Fact
+                  name={t.clusterHealth.nodes}
+                  action={
+                    <Button
+                      variant="default"
+                      size="compact-sm"
+                      onClick={() => {
+                        openTab('members');
+                      }}
+                    >
+                      {t.clusterHealth.seeNodes}
+                    </Button>
+                  }
+                >
+                  <NodeSummary members={members.data} report={report} />
+                </Fact>
+                <Fact name={t.clusterHealth.recoveries}>
+                  <RecoveryHistory recoveries={facts.recoveries} />
+                </Fact>
+                <Fact
+                  name={t.clusterHealth.key}
+                  action={
+                    facts.makesKeys &&
+                    facts.mayManage && (
+                      <Button
+                        variant="default"
+                        size="compact-sm"
+                        onClick={() => {
+                          setOpen('key');
+                        }}
+                      >
+                        {facts.recoveryKey === null ? t.clusterHealth.createKey : t.clusterHealth.newKey}
+                      </Button>
+                    )
+                  }
+                >
+                  {facts.recoveryKey === null ? (
+                    t.clusterHealth.noKey
+                  ) : (
+                    <>
+                      {t.clusterHealth.keyCreated} <RelativeTime at={facts.recoveryKey} />
+                    </>
+                  )}
+                  {!facts.makesKeys && <span className="muted"> · {t.clusterHealth.keyElsewhere}</span>}
+                </Fact>
+                <Fact
+                  name={t.clusterHealth.backup}
+                  action={
+                    facts.mayManage && (
+                      <Button
+                        variant="default"
+                        size="compact-sm"
+                        onClick={() => {
+                          setOpen('backup');
+                        }}
+                      >
+                        {t.clusterHealth.backUp}
+                      </Button>
+                    )
+                  }
+                >
+                  <LastBackup facts={facts} />
+                </Fact>
+                {facts.mayManage && (
+                  <ScheduledBackups
+                    isNode={facts.node}
+                    editing={open === 'schedule' && facts.recoveryKey !== null}
+                    setEditing={(editing) => {
+                      setOpen(editing ? 'schedule' : null);
                     }}
-                  >
-                    {t.clusterHealth.seeNodes}
-                  </Button>
-                }
-              >
-                <NodeSummary members={members.data} report={report} />
-              </Fact>
-              <Fact name={t.clusterHealth.recoveries}>
-                <RecoveryHistory recoveries={facts.recoveries} />
-              </Fact>
-              <Fact
-                name={t.clusterHealth.key}
-                action={
-                  facts.makesKeys &&
-                  facts.mayManage && (
-                    <Button
-                      variant="default"
-                      size="compact-sm"
-                      onClick={() => {
-                        setOpen('key');
-                      }}
-                    >
-                      {facts.recoveryKey === null ? t.clusterHealth.createKey : t.clusterHealth.newKey}
-                    </Button>
-                  )
-                }
-              >
-                {facts.recoveryKey === null ? (
-                  t.clusterHealth.noKey
-                ) : (
-                  <>
-                    {t.clusterHealth.keyCreated} <RelativeTime at={facts.recoveryKey} />
-                  </>
+                  />
                 )}
-                {!facts.makesKeys && <span className="muted"> · {t.clusterHealth.keyElsewhere}</span>}
-              </Fact>
-              <Fact
-                name={t.clusterHealth.backup}
-                action={
-                  facts.mayManage && (
-                    <Button
-                      variant="default"
-                      size="compact-sm"
-                      onClick={() => {
-                        setOpen('backup');
-                      }}
-                    >
-                      {t.clusterHealth.backUp}
-                    </Button>
-                  )
-                }
-              >
-                <LastBackup facts={facts} />
-              </Fact>
-              {facts.mayManage && (
-                <ScheduledBackups
-                  isNode={facts.node}
-                  editing={open === 'schedule' && facts.recoveryKey !== null}
-                  setEditing={(editing) => {
-                    setOpen(editing ? 'schedule' : null);
-                  }}
-                />
-              )}
-            </dl>
-          )}
-        </Loaded>
-      </Section>
+              </dl>
+            )}
+          </Loaded>
+        </Section>
+      )}
       <RenumberedRecords />
       {health.data !== undefined && (
         <BackupDialog

@@ -1,12 +1,10 @@
-import { Box, Button, Switch, Tabs } from '@mantine/core';
+import { Button, Switch, Tabs } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { SyncStatus } from '@/bridge/api.gen';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
-import { Phones } from '@/entities/connection/Phones';
 import { inBrowserSession } from '@/lib/browserSession';
-import { firstParam } from '@/lib/search';
 import type { ScreenProps } from '@/records/feature';
 import { errorMessage } from '@/lib/i18n';
 import { useText } from '@/state/language';
@@ -16,51 +14,22 @@ import { Page } from '@/ui/page';
 import { Loaded } from '@/ui/states';
 import { InitialSync } from './InitialSync';
 import { Conflicts } from './Conflicts';
-import { Devices, ClusterMembers } from './Devices';
-import { failingChecks, hasFailed, jobsQuery, nodeHealthQuery } from './healthReport';
-import { vacanciesQuery } from './vacanciesQuery';
-import { Invites } from './Invites';
-import { NodeHealth } from './NodeHealth';
 import { SyncOverview } from './SyncOverview';
 import classes from './sync.module.css';
 import { PendingEdits } from './PendingEdits';
-import { Updates } from './Updates';
+import { useOpenTab } from './useOpenTab';
 
-const tabs = ['overview', 'waiting', 'decisions', 'devices', 'members', 'health', 'invites', 'updates'] as const;
-type SyncTab = (typeof tabs)[number];
-
-/**
- * The tabs on offer. The overview and the updates concern the device's own computer, so a browser session lacks them.
- * The nodes' health is for those who may manage the cluster.
- */
-const offeredTabs = (mayManage: boolean) =>
-  tabs.filter(
-    (tab) => ((tab !== 'overview' && tab !== 'updates') || !inBrowserSession()) && (tab !== 'health' || mayManage),
-  );
-
-/** Returns the tab that the text names, defaulting to the overview or, in a browser session, to the conflicts. */
-function readSyncTab(text: string, mayManage: boolean): SyncTab {
-  return offeredTabs(mayManage).find((tab) => tab === text) ?? (inBrowserSession() ? 'decisions' : 'overview');
-}
-
-/** The sync screen: the current status, and tabs for peers, pending edits, conflicts, devices, nodes and invites. The URL names the tab. */
+/** The sync screen: the current status, and tabs for peers, pending edits and conflicts. The URL names the tab. */
 export function SyncScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
-  const me = useQuery(queries.me()).data;
-  const mayManage = me !== undefined && (me.person === null || me.may['cluster.manage'] === true);
-  const tab = readSyncTab(firstParam(search['tab']), mayManage);
-  const onTab = (next: SyncTab) => {
-    setSearch(next === 'overview' ? {} : { tab: next });
-  };
+  // The overview concerns the device's own computer.
+  const tabs = inBrowserSession()
+    ? (['decisions', 'waiting'] as const)
+    : (['overview', 'waiting', 'decisions'] as const);
+  const tab = tabs.find((name) => name === search['tab']) ?? tabs[0];
+  const openTab = useOpenTab();
   const query = useQuery(queries.sync());
-  const jobs = useQuery({ ...jobsQuery, enabled: mayManage }).data?.jobs ?? [];
-  const report = useQuery({ ...nodeHealthQuery, enabled: mayManage }).data;
-  const vacancies = useQuery({ ...vacanciesQuery, enabled: mayManage }).data?.records.length ?? 0;
-  const counts: Partial<Record<SyncTab, number>> = {
-    waiting: query.data?.waiting ?? 0,
-    decisions: query.data?.decisions ?? 0,
-    health: (report === undefined ? 0 : failingChecks(report).length) + jobs.filter(hasFailed).length + vacancies,
-  };
+  const counts = { overview: 0, waiting: query.data?.waiting ?? 0, decisions: query.data?.decisions ?? 0 };
   return (
     <Page title={t.sync.title}>
       <Loaded query={query}>
@@ -72,7 +41,7 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
                 tab === 'decisions'
                   ? undefined
                   : () => {
-                      onTab('decisions');
+                      openTab('decisions');
                     }
               }
             />
@@ -80,19 +49,19 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
             <Tabs
               value={tab}
               onChange={(next) => {
-                onTab(readSyncTab(next ?? '', mayManage));
+                setSearch(next === 'overview' ? {} : { tab: next });
               }}
             >
               <Tabs.List mb="md" aria-label={t.sync.tabs}>
-                {offeredTabs(mayManage).map((name) => (
+                {tabs.map((name) => (
                   <Tabs.Tab key={name} value={name}>
                     {t.sync[name]}
-                    {(counts[name] ?? 0) > 0 ? ` (${String(counts[name])})` : ''}
+                    {counts[name] > 0 ? ` (${String(counts[name])})` : ''}
                   </Tabs.Tab>
                 ))}
               </Tabs.List>
               <Tabs.Panel value="overview">
-                {!inBrowserSession() && <SyncOverview status={status} openTab={onTab} />}
+                {!inBrowserSession() && <SyncOverview status={status} openTab={openTab} />}
               </Tabs.Panel>
               <Tabs.Panel value="waiting">
                 <PendingEdits status={status} />
@@ -100,20 +69,6 @@ export function SyncScreen({ search, setSearch }: ScreenProps) {
               <Tabs.Panel value="decisions">
                 <Conflicts />
               </Tabs.Panel>
-              <Tabs.Panel value="devices">
-                <Devices ownDeviceId={status.device.id} />
-                <Box mt="xl">
-                  <Phones />
-                </Box>
-              </Tabs.Panel>
-              <Tabs.Panel value="members">
-                <ClusterMembers report={report} />
-              </Tabs.Panel>
-              {mayManage && <Tabs.Panel value="health">{tab === 'health' && <NodeHealth />}</Tabs.Panel>}
-              <Tabs.Panel value="invites">
-                <Invites />
-              </Tabs.Panel>
-              <Tabs.Panel value="updates">{tab === 'updates' && <Updates />}</Tabs.Panel>
             </Tabs>
           </>
         )}

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { mockApi, renderWithProviders } from '@test/world';
 import { SyncBadge } from './SyncBadge';
-import { SyncScreen } from './SyncScreen';
+import { SystemScreen } from './SystemScreen';
 import { uploadUpdate } from './updateUpload';
 
 const status = { state: 'up_to_date', sentence: 'Up to date.', device: { id: 'own' }, cluster: {}, peers: [] };
@@ -33,7 +33,7 @@ async function openTab(tab: string, responses: Record<string, unknown> = {}) {
     'GET /background-jobs': { jobs: [] },
     ...responses,
   });
-  await renderWithProviders(<SyncScreen params={{}} search={{ tab }} setSearch={() => {}} />);
+  await renderWithProviders(<SystemScreen params={{}} search={{ tab }} setSearch={() => {}} />);
 }
 
 afterEach(() => {
@@ -42,7 +42,7 @@ afterEach(() => {
 });
 
 it('counts a dead node in the overview and on the Health tab', async () => {
-  await openTab('overview');
+  await openTab('backups');
   expect(await screen.findByText(/2 of 3 nodes reachable/)).toBeVisible();
   expect(screen.getByRole('tab', { name: 'Health (1)' })).toBeVisible();
 });
@@ -65,7 +65,7 @@ it('lists each problem of a standalone site once in the overview', async () => {
     { name: 'disk', ok: false, sentence: 'The disk is full.' },
     { name: 'background_job', about: 'mail', ok: false, sentence: 'Receiving email fails.' },
   ];
-  await openTab('overview', {
+  await openTab('backups', {
     'GET /sync/care': { recoveries: [], recoveryKey: null, mayManage: true, node: true, backupFile: '', checks },
     'GET /sync/members': { members: [{ id: 'N1', healthy: true }] },
     'GET /health': {
@@ -94,7 +94,7 @@ it.each([
   await renderWithProviders(
     <>
       <SyncBadge />
-      <SyncScreen params={{}} search={{ tab: 'waiting' }} setSearch={() => {}} />
+      <SystemScreen params={{}} search={{ tab: 'invites' }} setSearch={() => {}} />
     </>,
   );
   await screen.findByRole('tab', { name: 'Health (1)' });

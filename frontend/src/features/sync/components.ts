@@ -1,1 +1,3 @@
 export { SyncScreen } from './SyncScreen';
+
+export { SystemScreen } from './SystemScreen';

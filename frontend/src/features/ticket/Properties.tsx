@@ -29,6 +29,9 @@ import { isShownAsRestriction } from '@/records/restriction/restriction';
 import { TimeSpent } from '@/records/visits/TimeSpent';
 import { Priority } from '@/records/workflow/Priority';
 import { StatusControl } from '@/records/workflow/StatusControl';
+import { InModule } from '@/records/InModule';
+import { useHiddenFields } from '@/records/kinds';
+import { LinkButtons } from '@/records/LinkButtons';
 import { isCopy, isWorkedOnElsewhere } from './redirect';
 import classes from './ticket.module.css';
 import { SuggestedFields } from './SuggestedFields';
@@ -94,6 +97,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   const t = useText();
   const [showEmptyFields, setShowEmptyFields] = useState(false);
   const [mayOverride, mayEdit] = [useMay('ticket.override'), useMay('ticket.edit')];
+  const hiddenFields = useHiddenFields(ticket.kind);
   const fieldsByName = new Map(ticket.fields.map((field) => [field.name, field]));
   const pick = (names: readonly string[]) => names.flatMap((name) => fieldsByName.get(name) ?? []);
   const rejected = isRejected(ticket);
@@ -102,6 +106,7 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
   const others = ticket.fields.filter(
     (field) =>
       field.type !== 'link' &&
+      !(isEmpty(field) && hiddenFields.includes(field.name)) &&
       !excludedFields.has(field.name) &&
       !belowStatus.includes(field.name) &&
       field !== shownResolution(ticket) &&
@@ -169,8 +174,11 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       <div className={classes.group}>
         {pick(['caller']).map(property)}
         {requester !== '' && <RequesterCard person={requester} />}
+        <LinkButtons id={ticket.id} />
       </div>
-      <RequesterDevices ticket={ticket} mayEdit={mayChange} />
+      <InModule name="assets">
+        <RequesterDevices ticket={ticket} mayEdit={mayChange} />
+      </InModule>
       <div className={classes.group}>
         {pick(peopleFields).map(property)}
         <Priority

@@ -2,6 +2,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import type { KnownError, TicketView } from '@/bridge/api.gen';
 import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { useLinking } from '@/records/page/Links';
+import { InModule } from '@/records/InModule';
 import { SuggestedArticles } from './SuggestedArticles';
 
 const debounceMs = 150;
@@ -30,7 +31,9 @@ export function ReplySuggestions({ ticket, text, add }: ReplySuggestionsProps) {
   const linkToProblem = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
   return (
     <>
-      <SuggestedArticles ticket={ticket} searchText={debouncedWords} replyText={text} insertReply={add} />
+      <InModule name="knowledge">
+        <SuggestedArticles ticket={ticket} searchText={debouncedWords} replyText={text} insertReply={add} />
+      </InModule>
       {ticket.kind === 'incident' && (
         <KnownErrors
           text={words}

@@ -80,6 +80,7 @@ import { afterPaint } from '@/lib/afterPaint';
 import { IconButton } from '@/ui/buttons';
 import { MoreActions } from '@/ui/MoreActions';
 import { UsesButton } from '@/records/uses/UsesButton';
+import { InModule } from '@/records/InModule';
 
 /** The control to activate when a ticket is opened from a list. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
@@ -277,7 +278,11 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 <FollowUp ticket={ticket} />
               </div>
             )}
-            {ticket.kind === 'incident' && !isReadOnly && <MajorIncidentLink id={ticket.id} />}
+            {ticket.kind === 'incident' && !isReadOnly && (
+              <InModule name="continuity">
+                <MajorIncidentLink id={ticket.id} />
+              </InModule>
+            )}
             {isUnsyncedFormRequest && ticket.approval === undefined && (
               <Alert role="note" variant="light">
                 {t.requests.notSynced}
@@ -337,9 +342,17 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               ))}
               <ChildTickets ticket={ticket} />
               {!isReadOnly && <OnSite record={ticket} />}
-              <RelatedProblem ticket={ticket} insertReply={prefillReply} />
-              {mayEdit && <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />}
-              <RecentChanges id={ticket.id} />
+              <InModule name="problems">
+                <RelatedProblem ticket={ticket} insertReply={prefillReply} />
+              </InModule>
+              {mayEdit && (
+                <InModule name="knowledge">
+                  <SuggestedArticles ticket={ticket} searchText={ticket.title} insertReply={prefillReply} />
+                </InModule>
+              )}
+              <InModule name="changes">
+                <RecentChanges id={ticket.id} />
+              </InModule>
             </article>
           </div>
           {mayEdit && (
@@ -441,7 +454,9 @@ function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; numb
           {!isCopy(ticket) && <TransferButton ticket={ticket} />}
           {mayEdit && <RestrictButton record={ticket} />}
           {mayEdit && <DueTime ticket={ticket} />}
-          <CreateProblemAction ticket={ticket} />
+          <InModule name="problems">
+            <CreateProblemAction ticket={ticket} />
+          </InModule>
           <UsesButton id={ticket.id} />
           <PdfActions record={ticket} />
         </MoreActions>

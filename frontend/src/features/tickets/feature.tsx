@@ -47,6 +47,7 @@ export const tickets: Feature = {
   navEntries: [
     {
       to: '/tickets',
+      subLists: ['/requests'],
       label: ticketsLabel,
       synonyms: (t) => t.synonyms.screens.tickets,
       icon: IconTicket,
@@ -58,6 +59,7 @@ export const tickets: Feature = {
       label: requestsLabel,
       synonyms: (t) => t.synonyms.screens.requests,
       icon: IconShoppingBag,
+      group: 'search',
       key: 'r',
     },
   ],

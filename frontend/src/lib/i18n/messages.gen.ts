@@ -74,6 +74,24 @@ export interface Messages {
     start_work: string;
     run_now: string;
   };
+  administration: {
+    title: string;
+    system: string;
+    backups: string;
+    about: {
+      checklist: string;
+      configuration: string;
+      people: string;
+      integrations: string;
+      import: string;
+      backups: string;
+      devices: string;
+      members: string;
+      health: string;
+      invites: string;
+      updates: string;
+    };
+  };
   admission: {
     provisional: string;
     mayAdmit: string;
@@ -525,6 +543,13 @@ export interface Messages {
     cancel: string;
     stopped: string;
   };
+  cannedResponse: {
+    save: string;
+    saved: (values: { name: string }) => string;
+    hint: (values: { placeholder: string }) => string;
+    audience: string;
+    onlyMe: string;
+  };
   catalogue: {
     noOwner: string;
     addDescription: string;
@@ -840,6 +865,26 @@ export interface Messages {
         title: string;
         why: string;
       };
+      teams: {
+        title: string;
+        why: string;
+      };
+      branches: {
+        title: string;
+        why: string;
+      };
+      sla: {
+        title: string;
+        why: string;
+      };
+      portal: {
+        title: string;
+        why: string;
+      };
+      moving: {
+        title: string;
+        why: string;
+      };
     };
     links: {
       hours: string;
@@ -853,6 +898,14 @@ export interface Messages {
       catalogue: string;
       service: string;
       backup: string;
+      teams: string;
+      team: string;
+      site: string;
+      sla: string;
+      portal: string;
+      openPortal: string;
+      apiImport: string;
+      fileImport: string;
     };
   };
   childTickets: {
@@ -1164,6 +1217,40 @@ export interface Messages {
     unfinishedInput: string;
     pictureData: (values: { size: number }) => string;
   };
+  configChanges: {
+    title: string;
+    on: (values: { name: string }) => string;
+    off: (values: { name: string }) => string;
+    added: (values: { name: string; value: string }) => string;
+    removed: (values: { name: string; value: string }) => string;
+    reordered: (values: { name: string }) => string;
+    cleared: (values: { name: string }) => string;
+    edited: (values: { name: string }) => string;
+    set: (values: { name: string; to: string }) => string;
+    changed: (values: { from: string; name: string; to: string }) => string;
+    more: (values: { count: number }) => string;
+    publish: string;
+    needsReview: string;
+    keys: {
+      label: string;
+      logo: string;
+      colour: string;
+      categories: string;
+      subcategories: string;
+      week: string;
+      exceptions: string;
+      closures: string;
+      targets: string;
+      text: string;
+      monday: string;
+      tuesday: string;
+      wednesday: string;
+      thursday: string;
+      friday: string;
+      saturday: string;
+      sunday: string;
+    };
+  };
   configPages: {
     draft: string;
     allFiles: string;
@@ -1217,6 +1304,8 @@ export interface Messages {
       letterhead: string;
       runbooks: string;
       files: string;
+      modules: string;
+      linkButtons: string;
     };
     add: {
       workflows: string;
@@ -1243,6 +1332,7 @@ export interface Messages {
       values: string;
       tasks: string;
     };
+    brand: string;
   };
   configTopics: {
     automation: string;
@@ -1267,6 +1357,8 @@ export interface Messages {
     branding: string;
     mailWording: string;
     letterhead: string;
+    modules: string;
+    linkButtons: string;
   };
   conflicts: {
     byYou: string;
@@ -1384,6 +1476,11 @@ export interface Messages {
     throttled: string;
     unproven: string;
     unprovenHint: string;
+    checkingPortal: string;
+    otherPortal: string;
+    portalReachable: string;
+    portalUnreachable: string;
+    checkAgain: string;
   };
   continuity: {
     title: string;
@@ -1467,6 +1564,8 @@ export interface Messages {
     };
     linkActive: string;
     activateQuestion: string;
+    toEmergency: string;
+    toPreparation: string;
   };
   contracts: {
     terms: string;
@@ -3914,6 +4013,13 @@ export interface Messages {
       emptyTitle: string;
       emptyHint: string;
     };
+    canned_response: {
+      singular: string;
+      plural: string;
+      create: string;
+      emptyTitle: string;
+      emptyHint: string;
+    };
   };
   knowledge: {
     helpful: string;
@@ -3961,6 +4067,15 @@ export interface Messages {
     revokeWarning: string;
     suspended: string;
     title: string;
+  };
+  linkButtons: {
+    hint: (values: { examples: string }) => string;
+    other: string;
+    add: string;
+    schemes: string;
+    schemesHint: string;
+    address: string;
+    showOn: string;
   };
   links: {
     title: string;
@@ -4395,6 +4510,42 @@ export interface Messages {
     outsiders: (values: { count: number; names: string; team: string }) => string;
     notifies: (values: { names: string }) => string;
   };
+  modules: {
+    names: {
+      assets: string;
+      knowledge: string;
+      continuity: string;
+      field_service: string;
+      problems: string;
+      changes: string;
+      monitoring: string;
+      maintenance: string;
+      discovery: string;
+      contracts: string;
+      service_reviews: string;
+      finance: string;
+      governance: string;
+    };
+    about: {
+      assets: string;
+      knowledge: string;
+      continuity: string;
+      field_service: string;
+      problems: string;
+      changes: string;
+      monitoring: string;
+      maintenance: string;
+      discovery: string;
+      contracts: string;
+      service_reviews: string;
+      finance: string;
+      governance: string;
+    };
+    question: string;
+    questionHint: string;
+    shown: string;
+    hint: string;
+  };
   monitoring: {
     title: string;
     alerts: string;
@@ -4463,7 +4614,6 @@ export interface Messages {
       assets: string;
       operations: string;
       organisation: string;
-      administration: string;
       more: string;
     };
   };
@@ -5294,6 +5444,12 @@ export interface Messages {
     message: string;
     assigneesTold: string;
   };
+  ratings: {
+    title: string;
+    onlyPoor: string;
+    none: string;
+    noneHint: string;
+  };
   record: {
     alertCounted: string;
     alertLinked: string;
@@ -6051,12 +6207,6 @@ export interface Messages {
     discover: string;
     nearbyHint: string;
     more: string;
-    importExport: string;
-    importExportHint: string;
-    configuration: string;
-    configurationHint: string;
-    people: string;
-    peopleHint: string;
     sync: string;
     syncHint: string;
     shortcuts: string;
@@ -6141,6 +6291,10 @@ export interface Messages {
     joinNameHint: string;
     organisation: string;
     organisationHint: string;
+    samplePending: string;
+    sampleName: string;
+    sampleBanner: string;
+    discardSample: string;
   };
   shiftHandover: {
     open: string;
@@ -6900,6 +7054,8 @@ export interface Messages {
       branding: string;
       mailWording: string;
       restrictions: string;
+      modules: string;
+      linkButtons: string;
     };
   };
   tasks: {

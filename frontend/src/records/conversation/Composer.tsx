@@ -42,6 +42,7 @@ import {
   withParagraph,
   withText,
 } from './composerDraft';
+import { SaveCannedResponse } from './SaveCannedResponse';
 import { useDraftFiles } from './useDraftFiles';
 
 /** A reply or note as it is stored. Without a list of files, the text determines which files are sent with a reply. */
@@ -352,6 +353,8 @@ export function Composer({
         <Kbd>{t.ticket.sendKey}</Kbd>
         {renderSendOptions?.(save, !sendable || busy, outgoing.text)}
         {email?.renderOpener(draft)}
+        {/* Everybody can read canned responses, so those of a restricted record would leak. */}
+        {restrictedTo === undefined && <SaveCannedResponse text={draft.text} isNote={kind === 'note'} />}
         <span className={classes.composerHint}>
           {t.ticket.cannedResponsesHint} · {t.mentions.hint}
         </span>

@@ -417,7 +417,7 @@ export function configuredColumns(
 
 /** Reports whether a field gets no column, because it is too long or is shown in the title column. */
 const hasNoColumn = (field: FieldMeta, title: string): boolean =>
-  field.type === 'markdown' || field.rule === 'list' || field.name === title || field.name === 'tags';
+  field.type === 'markdown' || field.rule === 'list' || [title, 'tags', 'former_numbers'].includes(field.name);
 
 /**
  * Derives a list's columns from a kind's definition. The columns in `first`, if any, lead and are the only ones

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useLanguage, useText } from '@/state/language';
+import { useHiddenFields } from '@/records/kinds';
 import { columnsOf, type RecordColumn } from './columns';
 import type { ListLayoutProps } from './RecordsFrame';
 import { isShown, useColumnChoice } from './useListState';
@@ -23,6 +24,7 @@ export function useColumns({ listing, kind, query, onQuery }: ListLayoutProps): 
   const t = useText();
   const language = useLanguage();
   const [choice, choose] = useColumnChoice(listing.name ?? listing.kinds[0] ?? '');
+  const hiddenFields = useHiddenFields(kind?.name ?? '');
   const { view } = query;
   const own = listing.columns;
   const columns = useMemo(
@@ -41,7 +43,7 @@ export function useColumns({ listing, kind, query, onQuery }: ListLayoutProps): 
   const needsCurrency = seen.some(({ money }) => money === true) && columns.some(({ field }) => field === 'currency');
   if (needsCurrency && !fields.includes('currency')) fields.push('currency');
   return {
-    columns,
+    columns: columns.filter((column) => seen.includes(column) || !hiddenFields.includes(column.id)),
     seen,
     ids,
     fields: fields.length === 0 ? ['-'] : fields,

@@ -60,21 +60,22 @@ function followRow(cursor: number, pointed: Row | undefined, rowAt: RowAt): numb
 
 interface ListState extends ListPosition {
   list: string;
+  selected: ReadonlySet<string>;
   /** the row to which the user last moved the cursor, as it was then */
   pointed?: Row | undefined;
 }
 
-/** Tracks the active and selected rows, and remembers them for when the list is reopened. `total` is undefined while it loads. */
+/** Tracks the active and selected rows, and remembers the active one. A selection that came back could be out of sight. `total` is undefined while it loads. */
 export function useListSelection(list: string, rowAt: RowAt, total: number | undefined) {
-  const [state, setState] = useState<ListState>(() => ({ list, ...positionIn(list) }));
+  const [state, setState] = useState<ListState>(() => ({ list, ...positionIn(list), selected: new Set() }));
   const followed = followRow(state.cursor, state.pointed, rowAt);
-  if (state.list !== list) setState({ list, ...positionIn(list) });
+  if (state.list !== list) setState({ list, ...positionIn(list), selected: new Set() });
   else if (followed !== state.cursor) setState({ ...state, cursor: followed });
   const selected = useMemo(() => stillListed(state.selected, rowAt, total), [state.selected, rowAt, total]);
   const update = (part: { cursor?: number; selected?: ReadonlySet<string> }) => {
     const pointing = part.cursor === undefined ? {} : { pointed: rowAt(part.cursor) };
     setState((before) => ({ ...before, ...part, ...pointing }));
-    rememberPosition(list, part);
+    if (part.cursor !== undefined) rememberPosition(list, { cursor: part.cursor });
   };
   const select = (row: Row, index: number, range: boolean) => {
     const next = new Set(selected);

@@ -23,13 +23,14 @@ import { ReadMarker } from '../unread/ReadMarker';
 import { ParkedCard } from '../fields/ParkedCard';
 import { History } from './History';
 import { DependencySummary } from '../dependencies/DependencySummary';
-import { type ResolvedKind, useKind } from '../kinds';
+import { type ResolvedKind, useKind, useHiddenFields } from '../kinds';
 import { RecordLink } from '../links';
 import { hasMoved, RecordPage } from './RecordPage';
 import { Loaded } from '@/ui/states';
+import { useHiddenModules } from '@/state/modules';
 import { LoadedRecord } from '../LoadedRecord';
 import { LongTexts } from './LongTexts';
-import { groupFields } from './groupFields';
+import { groupFields, isEmpty } from './groupFields';
 import layout from './RecordPage.module.css';
 import classes from './record.module.css';
 import { OnSite } from '../visits/OnSite';
@@ -81,10 +82,14 @@ function LoadedRecordScreen({
   const apart = [...(kind.sectionFields ?? []), ...(kind.body?.fields ?? [])];
   const record = applyEditPermission(loaded, mayEdit && !hasMoved(loaded));
   const edits = useRecordEdits(record.id);
+  const hiddenModules = useHiddenModules();
+  const hiddenFields = useHiddenFields(record.kind);
   const [writing, setWriting] = useState({ kind: 'note' as ComposerKind, round: 0, signal: 0 });
   const [statusOpen, setStatusOpen] = useState(false);
   const { texts, emptyTexts, people, details, more } = groupFields(
-    record.fields.filter(({ name }) => !apart.includes(name)),
+    record.fields.filter(
+      (field) => !apart.includes(field.name) && !(isEmpty(field) && hiddenFields.includes(field.name)),
+    ),
     detail,
     kind.alwaysShownFields,
     Body !== undefined,
@@ -143,6 +148,7 @@ function LoadedRecordScreen({
   ]);
   const checklist = record.fields.some(({ name, value }) => name === 'status' && value === kind.checklistIn);
   const sections = kind.sections ?? [];
+  const tabs = (kind.tabs ?? []).filter(({ module = '' }) => !hiddenModules.keys.includes(module));
   const tasks = detail.traits.includes('discussed') && record.kind !== 'task' && !checklist && (
     <Tasks record={record} mayEdit={mayEdit} />
   );
@@ -211,7 +217,7 @@ function LoadedRecordScreen({
                 <Tabs.List mb="sm">
                   <Tabs.Tab value="conversation">{canReply ? t.ticket.conversation : t.record.notes}</Tabs.Tab>
                   <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
-                  {kind.tabs?.map(({ name, label }) => (
+                  {tabs.map(({ name, label }) => (
                     <Tabs.Tab key={name} value={name}>
                       {label(t)}
                     </Tabs.Tab>
@@ -224,7 +230,7 @@ function LoadedRecordScreen({
                 <Tabs.Panel value="history">
                   <History id={record.id} />
                 </Tabs.Panel>
-                {kind.tabs?.map(({ name, show: Panel }) => (
+                {tabs.map(({ name, show: Panel }) => (
                   <Tabs.Panel key={name} value={name}>
                     <Panel record={record} edits={edits} />
                   </Tabs.Panel>

@@ -10,7 +10,7 @@ import { readRecordQuery, recordParams, standardListDefaults } from '@/lib/recor
 import { formatSearch } from '@/lib/search';
 import { useLanguage, useText } from '@/state/language';
 import type { ScreenRoute, ScreenProps, KindConfig } from '../feature';
-import { mayCreate, type ResolvedKind, useKind, useRecordPath } from '../kinds';
+import { mayCreate, type ResolvedKind, useKind, useRecordPath, useHiddenFields } from '../kinds';
 import { LoadedRecord } from '../LoadedRecord';
 import { Page } from '@/ui/page';
 import { configuredColumns } from '../list/columns';
@@ -196,11 +196,15 @@ function NewRecordScreen({ kind: name }: { kind: string }) {
   const t = useText();
   const navigate = useNavigate();
   const pathOf = useRecordPath();
+  const hiddenFields = useHiddenFields(name);
   return (
     <WithKindDefinition kind={name}>
       {(kind, detail) => {
         const { sectionFields = [], formFields: configuredFields, initial = {}, paired = [] } = kind;
-        const asked = { ...detail, fields: detail.fields.filter(({ name }) => !sectionFields.includes(name)) };
+        const asked = {
+          ...detail,
+          fields: detail.fields.filter(({ name }) => ![...sectionFields, ...hiddenFields].includes(name)),
+        };
         const { required, ...defaults } = formFields(asked);
         const all = [...defaults.first, ...defaults.more];
         const counters = detail.fields.filter(({ rule }) => rule === 'counter').map(({ name }) => name);

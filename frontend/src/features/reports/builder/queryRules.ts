@@ -29,7 +29,7 @@ export function isComparable(list: MetricList, query: ReportQuery): boolean {
 }
 
 /** Customers share services, so these metrics can be filtered by customer but not grouped by it. */
-const perServiceMetrics = ['availability', 'performance', 'change_success', 'mttr', 'mtbf'];
+const perServiceMetrics = ['availability', 'downtime', 'performance', 'change_success', 'mttr', 'mtbf'];
 
 export const canGroupBy = (figure: string, field: string): boolean =>
   field !== 'customer' || !perServiceMetrics.includes(figure);

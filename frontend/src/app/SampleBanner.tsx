@@ -1,0 +1,36 @@
+import { Button } from '@mantine/core';
+import { IconEye } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { post } from '@/bridge/http';
+import { queries } from '@/bridge/queries';
+import { useText } from '@/state/language';
+import { restartInterface } from '@/state/restart';
+import { tourStep } from '@/state/tour';
+import { useAction } from '@/state/useAction';
+import classes from './frame.module.css';
+
+/** Says on every screen that this is the sample, and offers the tour and the way back to the first run. */
+export function SampleBanner() {
+  const t = useText();
+  const isSample = useQuery(queries.setup()).data?.sample === true;
+  const discard = useAction(() => post('/setup/sample/discard'), { onSuccess: restartInterface });
+  if (!isSample) return null;
+  return (
+    <section className={classes.outage} data-calm aria-label={t.setup.sampleName}>
+      <IconEye size={16} stroke={1.5} aria-hidden />
+      <span>{t.setup.sampleBanner}</span>
+      <Button
+        size="compact-sm"
+        variant="subtle"
+        onClick={() => {
+          tourStep.set(0);
+        }}
+      >
+        {t.help.takeTour}
+      </Button>
+      <Button size="compact-sm" variant="default" loading={discard.isPending} onClick={discard.run}>
+        {t.setup.discardSample}
+      </Button>
+    </section>
+  );
+}
