@@ -3,6 +3,7 @@ package desktop
 import (
 	"encoding/json"
 	"errors"
+	"net/http"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -85,8 +86,21 @@ func TestANameGetsTheExtensionThatWasLeftOut(t *testing.T) {
 	}
 }
 
+func allowOnlyVNC(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Query().Get("address") != "vnc://nb-1" {
+		w.WriteHeader(http.StatusUnprocessableEntity)
+	}
+}
+
+func TestALinkButtonIsOpenedOnlyIfTheAPIAllowsIt(t *testing.T) {
+	w := &Window{shell: &fakeShell{}, handler: http.HandlerFunc(allowOnlyVNC)}
+	if allowed, refused := w.OpenLinkButton("vnc://nb-1"), w.OpenLinkButton("ssh://nb-1"); allowed != nil || refused == nil {
+		t.Errorf("the allowed address gives %v, and the other %v", allowed, refused)
+	}
+}
+
 func TestEveryMethodSurvivesABrokenWindowSystem(t *testing.T) {
-	w := reflect.ValueOf(&Window{shell: &fakeShell{broken: true}})
+	w := reflect.ValueOf(&Window{shell: &fakeShell{broken: true}, handler: http.HandlerFunc(allowOnlyVNC)})
 	for i := range w.NumMethod() {
 		name := w.Type().Method(i).Name
 		if name == "Rendered" || name == "WantedScreen" {
@@ -96,8 +110,11 @@ func TestEveryMethodSurvivesABrokenWindowSystem(t *testing.T) {
 		args := make([]reflect.Value, method.Type().NumIn())
 		for a := range args {
 			args[a] = reflect.Zero(method.Type().In(a))
-			if name == "OpenLink" {
+			switch name {
+			case "OpenLink":
 				args[a] = reflect.ValueOf("https://example.org/")
+			case "OpenLinkButton":
+				args[a] = reflect.ValueOf("vnc://nb-1")
 			}
 		}
 		out := method.Call(args)

@@ -44,7 +44,7 @@ func TestALinkButtonThatCannotWorkIsRefused(t *testing.T) {
 	p := apptest.New(t)
 	for address, want := range map[string]string{
 		"ssh://{name}": "allowed schemes", "javascript:alert(1)": "never opened", "{name}": "begin with a scheme",
-		"https://example.org/{cereal}": "cereal",
+		"https://example.org/{cereal}": "cereal", "https://example.org/{serial": "no counterpart",
 	} {
 		text := "schemes: [javascript]\nbuttons: [{label: Open, address: \"" + address + "\", show_on: [assets]}]\n"
 		response := p.Request(t, http.MethodPost, "/config/form", apptest.Fields{"path": linkButtonsFile, "text": text})

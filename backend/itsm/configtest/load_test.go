@@ -499,7 +499,7 @@ func TestSchemasDescribeEveryFileOfTheStarter(t *testing.T) {
 	if _, ok := itsm.ConfigSchema().Describe("surveys/x.yaml"); ok {
 		t.Error("an unknown file is described")
 	}
-	if len(itsm.ConfigSchema().Files()) != 41 {
+	if len(itsm.ConfigSchema().Files()) != 43 {
 		t.Errorf("%d descriptions", len(itsm.ConfigSchema().Files()))
 	}
 }

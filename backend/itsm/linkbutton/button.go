@@ -59,6 +59,11 @@ func Placeholders(address string) (names []string) {
 	return names
 }
 
+// HasLoneBrace reports whether an address has a brace that belongs to no placeholder.
+func HasLoneBrace(address string) bool {
+	return strings.ContainsAny(placeholderPattern.ReplaceAllString(address, ""), "{}")
+}
+
 // Fill replaces an address's placeholders with their escaped values. It fails if a value is empty, or if it could pass for an option of
 // a command or for a step up in a path, which no escaping prevents.
 func Fill(address string, valueOf func(placeholder string) string) (filled string, ok bool) {

@@ -122,7 +122,7 @@ func genericCapabilities(r *Backlog) []site.Capability {
 		admission.Sentence = i18n.T(
 			"api.cannotAdmitAnywhere",
 			"While the nodes are down, spare laptops can join this site only with the recovery key. "+
-				"To let a laptop invite them, edit it under Administration → Devices.",
+				"An administrator can let a laptop invite them, under Administration → Devices.",
 		)
 	}
 	if len(admitting) > 0 {
@@ -135,7 +135,7 @@ func genericCapabilities(r *Backlog) []site.Capability {
 		{
 			Key: "records", Available: true,
 			Sentence: i18n.T(
-				"api.canEdit", "You can work on tickets, changes and continuity plans. Laptops that reach each other keep syncing.",
+				"api.canEdit", "You can work on tickets, assets and continuity plans. Laptops that reach each other keep syncing.",
 			),
 		},
 		{

@@ -50,9 +50,9 @@ journey('a module is switched off from its form, in one step', async ({ world })
   await frame.goTo('Modules');
   await expect(problems).toBeVisible();
   await page.getByRole('checkbox', { name: 'Problems' }).click();
-  await expect(page.getByRole('region', { name: 'What changes' })).toContainText('Problems is switched off.');
+  await expect(page.getByRole('region', { name: 'What changes' })).toContainText('Switched off: Problems.');
   await page.getByRole('button', { name: 'Publish now' }).click();
   await expect(problems).toHaveCount(0);
   await page.getByRole('main').getByRole('link', { name: 'History' }).click();
-  await expect(page.getByRole('main')).toContainText('Modules: Problems is switched off.');
+  await expect(page.getByRole('main')).toContainText('Modules: Switched off: Problems.');
 });

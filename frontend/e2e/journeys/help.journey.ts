@@ -59,6 +59,8 @@ journey('a newcomer takes the tour, finds the manual, and saves diagnostics', as
 
   await journey.step('Discarding the sample leads back to the first run', async () => {
     await page.getByRole('button', { name: 'Discard sample' }).click();
+    await page.getByText('Delete it with your edits?').waitFor();
+    await page.getByRole('button', { name: 'Discard sample' }).click();
     await expect(heading).toHaveText('Welcome to Holdfast');
     world.takeComplaints(); // the requests that were under way
   });

@@ -39,6 +39,7 @@ import { SyncChip } from './SyncChip';
 import { useToggleOffline } from './useOffline';
 import { ConnectionBanner } from './ConnectionBanner';
 import { useNotifications } from './notifications';
+import { ModuleBanner } from './ModuleBanner';
 import { SampleBanner } from './SampleBanner';
 import { useRememberStartPage } from './startPage';
 import { TeamRemovalNotices } from './TeamRemovalNotices';
@@ -90,6 +91,7 @@ export function Frame() {
         <PageBanner />
         <Deferred>
           <SampleBanner />
+          <ModuleBanner />
           <DiskBanner />
           <DrillBanner />
           <OutageBanner />

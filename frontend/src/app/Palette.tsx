@@ -216,7 +216,10 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const manual = useManualPages(q);
   const matches = (label: string) => containsText(label, typed);
 
-  const hits = q === '' || typed.trim() === '' ? [] : (data?.hits ?? []);
+  const hits =
+    q === '' || typed.trim() === ''
+      ? []
+      : (data?.hits ?? []).filter((hit) => isOffered(hit) || numberOf(hit) === q.toUpperCase());
   const openHit = (hit: SearchHit) => () => {
     rememberNeighbours(fixedNeighbours(hits.filter((result) => isTicketKind(result.kind)).map((result) => result.id)));
     go(pathOf(hit))();

@@ -7,6 +7,7 @@ import { useText } from '@/state/language';
 import { restartInterface } from '@/state/restart';
 import { tourStep } from '@/state/tour';
 import { useAction } from '@/state/useAction';
+import { ConfirmButton } from '@/ui/ConfirmButton';
 import classes from './frame.module.css';
 
 /** Says on every screen that this is the sample, and offers the tour and the way back to the first run. */
@@ -16,7 +17,7 @@ export function SampleBanner() {
   const discard = useAction(() => post('/setup/sample/discard'), { onSuccess: restartInterface });
   if (!isSample) return null;
   return (
-    <section className={classes.outage} data-calm aria-label={t.setup.sampleName}>
+    <section className={classes.outage} style={{ alignItems: 'center' }} data-calm aria-label={t.setup.sampleName}>
       <IconEye size={16} stroke={1.5} aria-hidden />
       <span>{t.setup.sampleBanner}</span>
       <Button
@@ -28,9 +29,13 @@ export function SampleBanner() {
       >
         {t.help.takeTour}
       </Button>
-      <Button size="compact-sm" variant="default" loading={discard.isPending} onClick={discard.run}>
-        {t.setup.discardSample}
-      </Button>
+      <ConfirmButton
+        size="compact-sm"
+        label={t.setup.discardSample}
+        message={t.setup.discardQuestion}
+        disabled={discard.isPending}
+        onConfirm={discard.run}
+      />
     </section>
   );
 }

@@ -53,7 +53,7 @@ const useKindDetails = sharedQuery(queries.kinds());
 const moduleFields: Readonly<Record<string, readonly string[]>> = {
   field_service: ['visit_start', 'visit_end'],
   continuity: ['major'],
-  finance: ['life_months'],
+  finance: ['life_months', 'rest_value', 'sold_for'],
 };
 
 /** Returns the optional fields of a kind that belong to a module that is switched off. Screens show them only if they have a value. */

@@ -39,7 +39,7 @@ func CheckPortal(ctx context.Context, r *site.ReadContext) (PortalStatus, error)
 func requestPortal(ctx context.Context, address string) i18n.Text {
 	advice := i18n.T(
 		"access.portalAdvice",
-		"A sync node serves the portal once it is started with --gateway. Check that the address leads to that node.",
+		"The address must lead to the gateway of a sync node, which runs on a server with --gateway. See “Portal” in the manual.",
 	)
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
@@ -52,7 +52,7 @@ func requestPortal(ctx context.Context, address string) i18n.Text {
 	defer response.Body.Close()
 	if response.StatusCode >= http.StatusBadRequest || response.Header.Get(access.PortalHeader) == "" {
 		return i18n.Join(" ", i18n.T(
-			"access.portalOtherAnswer", "The address answers with the status {{.status}}, and not with the portal.", "status",
+			"access.portalOtherAnswer", "A server answers at this address (status {{.status}}), but not with the portal.", "status",
 			response.StatusCode,
 		), advice)
 	}

@@ -69,6 +69,10 @@ func load(l *config.Loader) (settings linkbutton.Settings) {
 		switch scheme := linkbutton.Scheme(button.Address); {
 		case scheme == "":
 			d.AddProblem(path, i18n.T("linkbutton.noScheme", "The address must begin with a scheme, such as https://."), nil)
+		case linkbutton.HasLoneBrace(button.Address):
+			d.AddProblem(
+				path, i18n.T("linkbutton.loneBrace", "A brace in “{{.address}}” has no counterpart.", "address", button.Address), nil,
+			)
 		case linkbutton.IsUnsafe(scheme):
 			d.AddProblem(
 				path, i18n.T("linkbutton.unsafe", "Addresses with the scheme “{{.scheme}}” are never opened.", "scheme", scheme), nil,

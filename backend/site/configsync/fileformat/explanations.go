@@ -137,6 +137,21 @@ var exportsKeys = explanations{
 	),
 }
 
+var modulesKeys = explanations{
+	"*": i18n.T("fileformat.modulesKey", "Whether the interface shows this module."),
+}
+
+var linkButtonKeys = explanations{
+	"schemes":                 i18n.T("fileformat.linkSchemes", "What an address may begin with besides https, such as rdp."),
+	"buttons":                 i18n.T("fileformat.linkButtons", "The buttons, in display order."),
+	"buttons.label":           i18n.T("fileformat.linkLabel", "The text of the button."),
+	"buttons.address":         i18n.T("fileformat.linkAddress", "The address, with the names of fields in braces."),
+	"buttons.show_on":         i18n.T("fileformat.linkShowOn", "The pages that show the button."),
+	"buttons.show_on=assets":  i18n.T("fileformat.linkOnAssets", "The page of an asset."),
+	"buttons.show_on=people":  i18n.T("fileformat.linkOnPeople", "The page of a person."),
+	"buttons.show_on=tickets": i18n.T("fileformat.linkOnTickets", "The page of an incident or request."),
+}
+
 var rightsKeys = explanations{
 	"rights":      i18n.T("fileformat.rightsRights", "Additional permissions, one entry for each role."),
 	"rights.role": i18n.T("fileformat.rightsRightsRole", "The key of a role in roles.yaml."),
@@ -757,6 +772,8 @@ var byPattern = map[string]explanations{
 	"choices.yaml":                    choicesKeys,
 	"roles.yaml":                      rolesKeys,
 	"access/exports.yaml":             exportsKeys,
+	"interface/modules.yaml":          modulesKeys,
+	"interface/link-buttons.yaml":     linkButtonKeys,
 	"rights/*.yaml":                   rightsKeys,
 	"access/duties.yaml":              dutiesKeys,
 	"restrictions/defaults.yaml":      restrictionsKeys,

@@ -27,7 +27,7 @@ func Keys(schema *config.Schema, file config.FileShape) []Key {
 	return byPattern[file.Pattern].explain(schema, "", file.Shape)
 }
 
-// explanations holds the texts for one file, by a key's path, or by "path=value" for an allowed value.
+// explanations holds the texts for one file, by a key's path, by "path=value" for an allowed value, or by "*" for all keys.
 type explanations map[string]i18n.Text
 
 // explain returns the keys of an object, each followed by those nested in it.
@@ -38,6 +38,9 @@ func (e explanations) explain(schema *config.Schema, prefix string, object confi
 			shape = *shape.Item
 		}
 		key := Key{Path: path, Meaning: e[path]}
+		if key.Meaning.IsZero() {
+			key.Meaning = e["*"]
+		}
 		for _, choice := range shape.Choices {
 			meaning, found := e[path+"="+choice]
 			if !found {

@@ -7,12 +7,10 @@ interface ModuleChoiceProps {
   description: string;
   value: readonly ModuleKey[];
   onChange: (value: ModuleKey[]) => void;
-  /** leaves out what each module is for */
-  isBrief?: boolean;
 }
 
 /** Chooses the modules that are switched on. */
-export function ModuleChoice({ value, onChange, isBrief = false, ...texts }: ModuleChoiceProps) {
+export function ModuleChoice({ value, onChange, ...texts }: ModuleChoiceProps) {
   const { names, about } = useText().modules;
   return (
     <Checkbox.Group
@@ -22,9 +20,9 @@ export function ModuleChoice({ value, onChange, isBrief = false, ...texts }: Mod
         onChange(allModules.filter((key) => chosen.includes(key)));
       }}
     >
-      <SimpleGrid cols={2} mt="sm" verticalSpacing={isBrief ? 'xs' : 'md'}>
+      <SimpleGrid cols={2} mt="sm" verticalSpacing="sm">
         {allModules.map((key) => (
-          <Checkbox key={key} value={key} label={names[key]} description={isBrief ? undefined : about[key]} />
+          <Checkbox key={key} value={key} label={names[key]} description={about[key]} />
         ))}
       </SimpleGrid>
     </Checkbox.Group>

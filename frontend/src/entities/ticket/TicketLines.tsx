@@ -3,11 +3,10 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { Row } from '@/bridge/api.gen';
 import { usePageAnswer } from '@/entities/connection/usePageAnswer';
-import { dueSoonMs, parseInstant } from '@/lib/time';
+import { dueSoonMs, formatDateTime, formatDeadline, parseInstant } from '@/lib/time';
 import { useNow } from '@/state/clock';
-import { useText } from '@/state/language';
+import { useLanguage, useText } from '@/state/language';
 import { useShortcuts } from '@/state/shortcuts';
-import { RelativeTime } from '@/ui/RelativeTime';
 import { numberOf } from '@/records/links';
 import { PriorityBadge, StatusBadge } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
@@ -89,6 +88,7 @@ export function TicketLines({
 function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen: () => void }) {
   const t = useText();
   const now = useNow();
+  const language = useLanguage();
   const answer = usePageAnswer(row.id, row.kind === 'incident' && row.assignee === null);
   const due = parseInstant(row.due);
   const left = due === null ? null : due.getTime() - now.getTime();
@@ -134,7 +134,13 @@ function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen
         )}
       </span>
       <span className={`${classes.right ?? ''} ${tone ?? ''}`}>
-        {due === null ? t.common.unset : <RelativeTime at={row.due} />}
+        {due === null ? (
+          t.common.unset
+        ) : (
+          <time dateTime={due.toISOString()} title={formatDateTime(due, language)}>
+            {formatDeadline(t, due, now, language)}
+          </time>
+        )}
       </span>
     </Link>
   );

@@ -13,6 +13,7 @@ export function administration(allEntries: () => readonly NavEntry[]): Feature {
         to: '/administration',
         subLists: ['/configuration', '/connections', '/setup-checklist'],
         label: (t) => t.administration.title,
+        synonyms: (t) => t.administration.synonyms.title,
         icon: IconShieldCog,
         group: 'bottom',
       },

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
+import { choicesOf, useMeta } from '@/state/metadata';
 import { describeChanges } from './changeWords';
 import classes from './config.module.css';
 
@@ -9,10 +10,13 @@ const maxListed = 5;
 /** Returns the differences between two texts of a file in words. There are none while they load, or if only comments differ. */
 export function useChangeWords(path: string, before: string, after: string, enabled: boolean): string[] {
   const t = useText();
+  const priorities = choicesOf(useMeta(), 'incident', 'priority');
   const options = { enabled, placeholderData: keepPreviousData, staleTime: Infinity };
   const old = useQuery({ ...queries.configForm(path, before), ...options }).data;
   const next = useQuery({ ...queries.configForm(path, after), ...options }).data;
-  return enabled && old !== undefined && next !== undefined ? describeChanges(t, path, old.value, next.value) : [];
+  return enabled && old !== undefined && next !== undefined
+    ? describeChanges(t, path, old.value, next.value, priorities)
+    : [];
 }
 
 /** Lists the first few changes of a file. */

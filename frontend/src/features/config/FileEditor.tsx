@@ -12,6 +12,7 @@ import { useAction } from '@/state/useAction';
 import { Loaded } from '@/ui/states';
 import { SegmentedControl } from '@/ui/SegmentedControl';
 import type { Jump } from '@/records/editor/CodeEditor';
+import { useMay } from '@/state/metadata';
 import { CodeView } from './CodeView';
 import { ChangeList, useChangeWords } from './ChangeList';
 import classes from './config.module.css';
@@ -143,17 +144,15 @@ function Editor({
   const publication = usePublishFile(file.path, name);
   const changes = useChangeWords(file.path, file.text, text, dirty && !showsCode);
   const saveText = (latest: string, publishes: boolean) => {
+    const edit = { text: latest, base: typed?.base ?? file.commit, publishes };
     if (latest === file.text) toast({ tone: 'idle', message: t.config.nothingToSave });
+    else if (publishes) publication.mutate({ before: file.text, after: latest, save: () => saving.mutateAsync(edit) });
     else
-      saving.mutate(
-        { text: latest, base: typed?.base ?? file.commit, publishes },
-        {
-          onSuccess: () => {
-            if (publishes) publication.mutate();
-            else if (latest === '') onRemoved();
-          },
+      saving.mutate(edit, {
+        onSuccess: () => {
+          if (latest === '') onRemoved();
         },
-      );
+      });
   };
   /** Resolves to the form's text, or to null if it must not be saved, for example because typed text would be lost. */
   const finishForm = async (handle: FileFormHandle) => {
@@ -166,7 +165,7 @@ function Editor({
     return null;
   };
   const save = (publishes = false) => {
-    if (saving.isPending || awaitsForm.current) return;
+    if (saving.isPending || publication.isPending || awaitsForm.current) return;
     if (form.current === null) {
       saveText(text, publishes);
       return;
@@ -182,7 +181,7 @@ function Editor({
     });
   };
   const canSave = dirty || isTypingInForm;
-  const offersPublishing = (publication.isOffered || publication.isPending) && !showsCode;
+  const offersPublishing = useMay('config.publish') && !showsCode;
   const chooseView = async (chosen: string) => {
     await form.current?.settledText();
     setJump(null);

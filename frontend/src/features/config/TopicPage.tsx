@@ -49,6 +49,13 @@ export function TopicPage({ topic }: { topic: Topic }) {
         return (
           <>
             <div className={classes.body}>
+              {topic.id === 'replies' && (
+                <p>
+                  <Link to="/records/$kind" params={{ kind: 'canned_response' }}>
+                    {t.cannedResponse.others}
+                  </Link>
+                </p>
+              )}
               {paths.length === 0 ? (
                 <Empty
                   title={t.common.empty}

@@ -1,22 +1,35 @@
+import type { Choice } from '@/bridge/api.gen';
 import { type Catalogue, labelFromKey, lookUp } from '@/lib/i18n';
-import { getString, isMapping, type Mapping } from './formValue';
+import { formatTarget, getString, isMapping, type Mapping } from './formValue';
 import { keyLabelsOf } from './keyLabels';
 
 /** A longer value, such as a logo or a text, is only said to have changed. */
 const maxQuotedLength = 80;
 
-const nameOf = (item: Mapping): string => getString(item, 'label') || getString(item, 'name') || getString(item, 'key');
+/** The keys that tell the items of a list apart, the most readable first. */
+const namingKeys = ['label', 'name', 'key', 'priority', 'date', 'kind', 'form', 'category', 'field'];
+
+const nameOf = (item: Mapping): string => namingKeys.map((key) => getString(item, key)).find(Boolean) ?? '';
 const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** Returns one sentence for each difference between two versions of a configuration file's content. */
-export function describeChanges(t: Catalogue, path: string, before: Mapping, after: Mapping): string[] {
+export function describeChanges(
+  t: Catalogue,
+  path: string,
+  before: Mapping,
+  after: Mapping,
+  priorities: readonly Choice[] = [],
+): string[] {
   const words = t.configChanges;
   const labels = keyLabelsOf(t, path);
   const labelOf = (key: string) => labels.get(key) ?? lookUp<string>(words.keys, key) ?? labelFromKey(t, key);
   const quote = (value: unknown): string => {
     if (Array.isArray(value)) return value.map(quote).join(', ');
-    if (isMapping(value)) return nameOf(value) || quote(Object.values(value));
+    if (isMapping(value)) {
+      const priority = priorities.find(({ key }) => key === value['priority']);
+      return priority === undefined ? nameOf(value) || quote(Object.values(value)) : t.term(priority.label);
+    }
     return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
   };
 
@@ -46,7 +59,8 @@ export function describeChanges(t: Catalogue, path: string, before: Mapping, aft
     }
     if (Array.isArray(old ?? []) && Array.isArray(next ?? [])) return compareLists(trail, itemsOf(old), itemsOf(next));
     if (typeof (next ?? old) === 'boolean') return [next === true ? words.on({ name }) : words.off({ name })];
-    const [from, to] = [quote(old), quote(next)];
+    const inWords = (value: unknown) => lookUp<string>(t.sla.change, quote(value)) ?? formatTarget(t, quote(value));
+    const [from, to] = [inWords(old), inWords(next)];
     if (to === '') return [words.cleared({ name })];
     if (Math.max(from.length, to.length) > maxQuotedLength) return [words.edited({ name })];
     return [from === '' ? words.set({ name, to }) : words.changed({ name, from, to })];

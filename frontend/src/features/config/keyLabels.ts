@@ -34,6 +34,15 @@ const labelsByFolder: Record<string, KeyLabels> = {
     ['address', linkButtons.address],
     ['show_on', linkButtons.showOn],
   ],
+  sla: ({ sla }) => [
+    ['promises', sla.targets],
+    ['on_change', sla.onChange],
+    ['new_tickets_only', sla.newTicketsOnly],
+    ['calendar', sla.calendar],
+    ['kind', sla.kind],
+    ['default', sla.standard],
+    ...Object.entries(sla.clocks),
+  ],
   paper: (t) => [
     ['organisation', t.mailDesign.branding.name],
     ['lines', t.mailDesign.letterhead.lines],

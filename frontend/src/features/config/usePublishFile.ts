@@ -1,49 +1,66 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
-import { useMay } from '@/state/metadata';
+import { choicesOf, useMeta } from '@/state/metadata';
 import { toast } from '@/state/toasts';
 import { useAction } from '@/state/useAction';
 import { pages } from './addresses';
 import { describeChanges } from './changeWords';
-import type { Mapping } from './formValue';
+import { withKeyLabels } from './keyLabels';
 
 const maxMessageLength = 400;
 
+interface FileEdit {
+  before: string;
+  after: string;
+  /** saves the edit to the draft */
+  save: () => Promise<unknown>;
+}
+
 /**
- * Publishes the draft from the form of the only file that it changes, with a message that describes the change. A draft that changes more,
- * or that affects existing records, goes to the review instead.
+ * Publishes one edit of a file from its form, with a message that describes it. An invalid edit stays in the form. If the draft has other
+ * changes, or the edit affects existing records, it is saved and the review opens.
  */
 export function usePublishFile(path: string, name: string) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const mayPublish = useMay('config.publish');
-  const status = useQuery(queries.config()).data;
-  const isChanged = status?.files.some((file) => file.path === path && file.changed) === true;
-  const contentAt = async (commit: string): Promise<Mapping> => {
-    // A file that is new or removed does not exist in both versions.
-    const file = await client.fetchQuery({ ...queries.configFile(path, commit), retry: false }).catch(() => undefined);
-    return (await client.fetchQuery(queries.configForm(path, file?.text ?? ''))).value;
-  };
-  const publish = useAction(
-    async () => {
-      const { draft, problems, commit } = await client.fetchQuery({ ...queries.config(), staleTime: 0 });
-      if (problems.length > 0) return;
-      const { statuses, fields, choices, prospective } = await api.configRemovals();
-      if (draft.changed <= 1 && [statuses, fields, choices, prospective].flat().length === 0) {
-        const lines = describeChanges(t, path, await contentAt(commit), await contentAt(''));
-        const { state } = await api.publish({ message: `${name}: ${lines.join(' ')}`.slice(0, maxMessageLength) });
+  const priorities = choicesOf(useMeta(), 'incident', 'priority');
+  const read = (text: string) => client.fetchQuery(queries.configForm(path, text));
+  return useAction(
+    async ({ before, after, save }: FileEdit) => {
+      const [old, next, { draft }] = await Promise.all([
+        read(before),
+        read(after),
+        client.fetchQuery({ ...queries.config(), staleTime: 0 }),
+      ]);
+      const [problem] = after === '' ? [] : (next.problems ?? []);
+      if (problem !== undefined) {
+        toast({ tone: 'bad', message: t.configChanges.fixFirst({ problem: withKeyLabels(t, path, problem.what) }) });
+        return;
+      }
+      // A failed save reports itself.
+      if ((await save().catch(() => null)) === null) return;
+      const { problems } = await client.fetchQuery({ ...queries.config(), staleTime: 0 });
+      const affectsRecords = async () => {
+        const { statuses, fields, choices, prospective } = await api.configRemovals();
+        return [statuses, fields, choices, prospective].flat().length > 0;
+      };
+      if (draft.changed > 0 || problems.length > 0 || (await affectsRecords())) {
+        toast({ tone: 'idle', message: t.configChanges.needsReview });
+      } else {
+        const words = describeChanges(t, path, old.value, next.value, priorities).join(' ');
+        const message = (words.startsWith(name) ? words : `${name}: ${words}`).slice(0, maxMessageLength);
+        const { state } = await api.publish({ message });
         const hasFailed = state === 'conflict' || state === 'refused';
         toast({ tone: hasFailed ? 'bad' : 'good', message: t.config.result[state] });
         if (!hasFailed) return;
-      } else toast({ tone: 'idle', message: t.configChanges.needsReview });
+      }
       await navigate({ to: pages.changes });
     },
     { onSettled: () => client.invalidateQueries({ queryKey: keys.configAll }) },
   );
-  return { ...publish, isOffered: mayPublish && status?.draft.changed === Number(isChanged) };
 }

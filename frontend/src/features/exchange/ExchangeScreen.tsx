@@ -43,6 +43,7 @@ const folderInput = { webkitdirectory: '' };
 
 /** Imports records from a file and exports all records. */
 export function ExchangeScreen({ search }: ScreenProps) {
+  const mayConnect = useMay('config.publish');
   const t = useText();
   return (
     <Page title={t.importExport.title}>
@@ -51,16 +52,18 @@ export function ExchangeScreen({ search }: ScreenProps) {
           <ImportSection documents={firstParam(search['documents'])} />
         </Section>
         <PastImports />
-        <Section title={t.apiImport.entry}>
-          <div className={classes.form}>
-            <p className="muted">{t.apiImport.kind.emptyHint}</p>
-            <div className={classes.line}>
-              <Button component={Link} to="/import/api" variant="default">
-                {t.apiImport.show}
-              </Button>
+        {mayConnect && (
+          <Section title={t.apiImport.entry}>
+            <div className={classes.form}>
+              <p className="muted">{t.apiImport.kind.emptyHint}</p>
+              <div className={classes.line}>
+                <Button component={Link} to="/import/api" variant="default">
+                  {t.apiImport.show}
+                </Button>
+              </div>
             </div>
-          </div>
-        </Section>
+          </Section>
+        )}
         <Section title={t.importExport.exportTitle}>
           <ExportSection />
         </Section>

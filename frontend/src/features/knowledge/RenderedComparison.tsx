@@ -36,6 +36,7 @@ export function RenderedComparison({ published, draft }: { published: string; dr
         <h2>{t.articleDraft.draft}</h2>
         <Html html={markDifferences(after, before)} />
       </div>
+      <h2>{t.articleDraft.wordByWord}</h2>
     </div>
   );
 }

@@ -1,5 +1,5 @@
-import { Rating, Stack, Switch } from '@mantine/core';
-import { IconMessages } from '@tabler/icons-react';
+import { Stack, Switch } from '@mantine/core';
+import { IconMessages, IconStar, IconStarFilled } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { RatedTicket } from '@/bridge/api.gen';
 import { loaderOf } from '@/bridge/http';
@@ -62,7 +62,16 @@ function RatingEntry({ entry: { ticket, rating, at, requester, assignee } }: { e
   return (
     <article>
       <div className="wrappingRow">
-        <Rating value={rating.mark} readOnly role="img" aria-label={t.reports.rated({ rating: rating.mark })} />
+        <span
+          role="img"
+          aria-label={t.reports.rated({ rating: rating.mark })}
+          style={{ color: `var(--hf-${rating.mark > poorMark ? 'accent' : 'bad'})`, display: 'inline-flex' }}
+        >
+          {Array.from({ length: bestMark }, (_, i) => {
+            const Star = i < rating.mark ? IconStarFilled : IconStar;
+            return <Star key={i} size={15} stroke={1.5} aria-hidden />;
+          })}
+        </span>
         <b>{requester?.title}</b>
         <span className="muted">
           <RelativeTime at={at} />

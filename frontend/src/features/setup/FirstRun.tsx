@@ -290,7 +290,6 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         }}
       />
       <ModuleChoice
-        isBrief
         label={t.modules.question}
         description={t.modules.questionHint}
         value={modules}

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { mockApi, renderWithProviders } from '@test/world';
 import { SyncBadge } from './SyncBadge';
+import { SyncScreen } from './SyncScreen';
 import { SystemScreen } from './SystemScreen';
 import { uploadUpdate } from './updateUpload';
 
@@ -16,7 +17,7 @@ const node = (id: string, state: string) => ({
   ],
 });
 
-async function openTab(tab: string, responses: Record<string, unknown> = {}) {
+async function openTab(tab: string, responses: Record<string, unknown> = {}, Screen = SystemScreen) {
   mockApi({
     'GET /me': { person: null, may: {} },
     'GET /sync': status,
@@ -33,7 +34,7 @@ async function openTab(tab: string, responses: Record<string, unknown> = {}) {
     'GET /background-jobs': { jobs: [] },
     ...responses,
   });
-  await renderWithProviders(<SystemScreen params={{}} search={{ tab }} setSearch={() => {}} />);
+  await renderWithProviders(<Screen params={{}} search={{ tab }} setSearch={() => {}} />);
 }
 
 afterEach(() => {
@@ -113,7 +114,8 @@ it.each(['Offline since 07:26.', 'No leader since 07:26.'])(
     vi.spyOn(navigator, 'languages', 'get').mockReturnValue(['en-US']);
     const since = new Date(2026, 2, 10, 7, 26).toISOString();
     const outage = { cause: 'no_leader', since, sentence: 'No leader since 07:26.' };
-    await openTab('health', { 'GET /sync': { ...status, sentence, since, outage } });
+    const Screen = sentence.startsWith('Offline') ? SyncScreen : SystemScreen;
+    await openTab('health', { 'GET /sync': { ...status, sentence, since, outage } }, Screen);
     expect(await screen.findByText(/since .*7:26.AM/)).toBeVisible();
   },
 );

@@ -69,6 +69,7 @@ export const sync: Feature = {
       to: systemPath,
       search: { tab },
       label: (t) => (tab === 'backups' ? t.administration.backups : t.sync[tab]),
+      synonyms: (t) => t.administration.synonyms[tab],
       about: (t) => t.administration.about[tab],
       icon,
       group: 'administration',

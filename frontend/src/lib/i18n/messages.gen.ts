@@ -91,6 +91,15 @@ export interface Messages {
       invites: string;
       updates: string;
     };
+    synonyms: {
+      title: string;
+      devices: string;
+      invites: string;
+      backups: string;
+      members: string;
+      health: string;
+      updates: string;
+    };
   };
   admission: {
     provisional: string;
@@ -243,6 +252,7 @@ export interface Messages {
     returnReason: string;
     returnReasonMissing: string;
     discardQuestion: string;
+    wordByWord: string;
   };
   assets: {
     requesterDevices: string;
@@ -546,9 +556,11 @@ export interface Messages {
   cannedResponse: {
     save: string;
     saved: (values: { name: string }) => string;
-    hint: (values: { placeholder: string }) => string;
+    hint: (values: { caller: string; others: string }) => string;
     audience: string;
     onlyMe: string;
+    teamHint: string;
+    others: string;
   };
   catalogue: {
     noOwner: string;
@@ -1250,6 +1262,7 @@ export interface Messages {
       saturday: string;
       sunday: string;
     };
+    fixFirst: (values: { problem: string }) => string;
   };
   configPages: {
     draft: string;
@@ -4545,6 +4558,7 @@ export interface Messages {
     questionHint: string;
     shown: string;
     hint: string;
+    isOff: (values: { name: string }) => string;
   };
   monitoring: {
     title: string;
@@ -6295,6 +6309,7 @@ export interface Messages {
     sampleName: string;
     sampleBanner: string;
     discardSample: string;
+    discardQuestion: string;
   };
   shiftHandover: {
     open: string;

@@ -1,4 +1,4 @@
-import { TextInput } from '@mantine/core';
+import { Textarea, TextInput } from '@mantine/core';
 import { useDisclosure, useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -10,6 +10,7 @@ import { toast } from '@/state/toasts';
 import { TextButton } from '@/ui/buttons';
 import { FormDialog, useForm } from '@/ui/Form';
 import { Select } from '@/ui/inputs/Select';
+import { placeholderHelp } from '@/records/fields/fieldHelp';
 
 interface SaveCannedResponseProps {
   text: string;
@@ -38,10 +39,11 @@ function SaveDialog({ text, isNote, onClose }: SaveCannedResponseProps & { onClo
   const t = useText();
   const messages = t.cannedResponse;
   const [title, setTitle] = useInputState('');
+  const [wording, setWording] = useInputState(text);
   const [audience, setAudience] = useState(onlyMe);
   const teams = useQuery(queries.allRecords(['team'], { view: 'all', sort: 'title' })).data ?? [];
   const form = useForm(async () => {
-    const fields = { title: title.trim(), response_text: text, for_notes: isNote };
+    const fields = { title: title.trim(), response_text: wording, for_notes: isNote };
     await api.create('canned_response', {
       id: newId(),
       fields: audience === onlyMe ? fields : { ...fields, team: audience },
@@ -57,13 +59,15 @@ function SaveDialog({ text, isNote, onClose }: SaveCannedResponseProps & { onClo
       disabled={title.trim() === ''}
       submitLabel={t.common.save}
     >
-      <TextInput
-        label={t.common.name}
-        description={messages.hint({ placeholder: '{caller}' })}
-        value={title}
-        onChange={setTitle}
-        maxLength={100}
-        data-autofocus
+      <TextInput label={t.common.name} value={title} onChange={setTitle} maxLength={100} data-autofocus />
+      <Textarea
+        label={t.configChanges.keys.text}
+        description={placeholderHelp(t)}
+        value={wording}
+        onChange={setWording}
+        autosize
+        maxRows={10}
+        required
       />
       <Select
         label={messages.audience}

@@ -27,6 +27,7 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
       sign_in_url: t.cloudDirectories.otherAddress,
       admin_api_url: t.cloudDirectories.otherAddress,
     },
+    canned_response: { response_text: placeholderHelp(t), team: t.cannedResponse.teamHint },
     alert_source: { token_until: t.fieldHelp.alertTokenUntil },
     script_token: { token_until: t.fieldHelp.scriptTokenUntil },
     portal: { house_colour: help.colour, url: help.address, client_id: t.fieldHelp.secretOnPage },
@@ -62,3 +63,7 @@ export function fieldHelp(t: Catalogue, kind: string, field: string): string | u
   };
   return byKind[kind]?.[field] ?? inAnyKind[field];
 }
+
+/** Explains the placeholders of a canned response. */
+export const placeholderHelp = (t: Catalogue): string =>
+  t.cannedResponse.hint({ caller: '{caller}', others: '{number}, {title}, {service}, {me}' });

@@ -10,8 +10,8 @@
     for_sites: [TOR]
     major_lead: jonas
     major_technical: person-8
-    major_communication: tomas
-    major_scribe: me
+    major_communication: me
+    major_scribe: tomas
     status: active
 - key: turin-outage
   kind: outage

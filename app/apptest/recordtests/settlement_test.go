@@ -1,4 +1,4 @@
-package conflict_test
+package recordtests_test
 
 import (
 	"context"
