@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { crawlScreens, waitForScreen } from '../support/navigation';
 import { findProblem, readTexts, type ScreenText, SiteData } from '../support/pseudoLocale';
 import { withTimeoutPerScreen } from '../support/timeouts';
+import { navigateInApp } from '../support/tour';
 import { expect, journey } from '../support/world';
 
 /** Opens the palette, and then every form that its "New …" commands lead to. Yields a name for each. */
@@ -10,6 +11,9 @@ async function* openNewForms(page: Page): AsyncGenerator<string> {
   const input = page.locator('[aria-controls="palette-results"]');
   const commands = results.getByRole('option').filter({ hasText: /^⟦Néw / });
 
+  // The screen behind the palette is read too, and an editor may show stored labels.
+  await navigateInApp(page, '/my-work');
+  await waitForScreen(page);
   await page.keyboard.press('Control+k');
   await expect(input).toBeFocused();
   yield 'the palette';

@@ -42,7 +42,7 @@ export function LinkButtonsForm({ value, change }: PartProps) {
   };
   return (
     <Stack maw={720}>
-      <p className={classes.hint}>{texts.hint({ examples: '{name}, {serial}, {asset_tag}, {email}, {number}' })}</p>
+      <p className={classes.hint}>{texts.hint({ examples: '{name}, {serial}, {email}, {number}' })}</p>
       {getMappings(value, 'buttons').map((button, at) => (
         <ButtonFields
           key={at}

@@ -1,11 +1,12 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
+import { useRef } from 'react';
 import { api } from '@/bridge/api';
 import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { choicesOf, useMeta } from '@/state/metadata';
-import { toast } from '@/state/toasts';
+import { dismissMessages, toast } from '@/state/toasts';
 import { useAction } from '@/state/useAction';
 import { pages } from './addresses';
 import { describeChanges } from './changeWords';
@@ -29,6 +30,7 @@ export function usePublishFile(path: string, name: string) {
   const client = useQueryClient();
   const navigate = useNavigate();
   const priorities = choicesOf(useMeta(), 'incident', 'priority');
+  const refusal = useRef('');
   const read = (text: string) => client.fetchQuery(queries.configForm(path, text));
   return useAction(
     async ({ before, after, save }: FileEdit) => {
@@ -37,9 +39,11 @@ export function usePublishFile(path: string, name: string) {
         read(after),
         client.fetchQuery({ ...queries.config(), staleTime: 0 }),
       ]);
+      dismissMessages(refusal.current);
       const [problem] = after === '' ? [] : (next.problems ?? []);
       if (problem !== undefined) {
-        toast({ tone: 'bad', message: t.configChanges.fixFirst({ problem: withKeyLabels(t, path, problem.what) }) });
+        refusal.current = t.configChanges.fixFirst({ problem: withKeyLabels(t, path, problem.what) });
+        toast({ tone: 'bad', message: refusal.current });
         return;
       }
       // A failed save reports itself.
