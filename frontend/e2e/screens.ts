@@ -79,6 +79,13 @@ for (const language of ['en', 'de'] as const) {
     const { device } = await world.fresh('A');
     await device.call('POST', `/setup/sample?language=${language}`);
     const { page } = await world.open(device, { locale: language === 'de' ? 'de-DE' : 'en-GB' });
+    // The banners of the sample and of its major incident would be in every picture.
+    await page.addInitScript(() => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync('main > [class*="outage"] { display: none }');
+      document.adoptedStyleSheets = [sheet];
+    });
+    await page.reload();
     const newest = async (query: string) => {
       const { records } = await device.call<{ records: { id: string }[] }>('GET', `/records?limit=1&${query}`);
       const id = records[0]?.id;

@@ -91,15 +91,13 @@ func (q *Query) ChosenStatistic() string {
 		return Percentile
 	case q.Event == Acknowledged:
 		return cmp.Or(q.Statistic, Mean)
-	case q.Event == Downtime:
-		return cmp.Or(q.Statistic, Sum)
 	}
 	return cmp.Or(q.Statistic, Median)
 }
 
 // IsAdditive reports whether the query counts or sums, as opposed to computing a rate or a typical value.
 func (q *Query) IsAdditive() bool {
-	return q.ChosenStatistic() == Sum ||
+	return q.ChosenStatistic() == Sum || q.Name == totalDowntime ||
 		!q.HasStatistics() && (q.Unit == Count || q.Unit == Money) && q.Event != Quotient && !q.IsDistinct()
 }
 

@@ -204,7 +204,7 @@ func (m *Metric) IsDuration() bool { return m.Unit == Minutes || m.Unit == Milli
 
 // HasStatistics reports whether the metric has individual values, and so a sum, a mean, a median and percentiles.
 func (m *Metric) HasStatistics() bool {
-	return m.IsDuration() && !m.IsPerFailure() && m.Event != Quotient || m.Event == Listed && m.Unit != Count
+	return m.IsDuration() && !m.IsFromOutages() && m.Event != Quotient || m.Event == Listed && m.Unit != Count
 }
 
 // IsDistinct reports whether the metric counts the different values of its points.

@@ -47,6 +47,11 @@ journey('a dashboard is arranged, and a bar drills down to its tickets by keyboa
     ['Lenient', '>= 1'],
   ])
     await device.call('POST', '/records/service_target', { fields: { title, target, figure: 'created' } });
+  // No built-in tile has stacked bars, between whose segments the keyboard moves below.
+  const { dashboards } = await device.call<{ dashboards: { key: string; tiles: object[] }[] }>('GET', '/dashboards');
+  const teamLead = dashboards.find(({ key }) => key === 'team-lead');
+  const stacked = teamLead?.tiles.map((tile, i) => (i === 2 ? { ...tile, by: 'team,age' } : tile));
+  await device.call('PUT', '/dashboards/team-lead', { ...teamLead, tiles: stacked });
   await frame.goTo('Reports');
   await page.getByRole('link', { name: 'Service targets' }).click();
   await page.getByRole('link', { name: 'Lenient' }).click();

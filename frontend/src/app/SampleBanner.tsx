@@ -17,7 +17,12 @@ export function SampleBanner() {
   const discard = useAction(() => post('/setup/sample/discard'), { onSuccess: restartInterface });
   if (!isSample) return null;
   return (
-    <section className={classes.outage} style={{ alignItems: 'center' }} data-calm aria-label={t.setup.sampleName}>
+    <section
+      className={classes.outage}
+      style={{ alignItems: 'center', flexWrap: 'wrap' }}
+      data-calm
+      aria-label={t.setup.sampleName}
+    >
       <IconEye size={16} stroke={1.5} aria-hidden />
       <span>{t.setup.sampleBanner}</span>
       <Button

@@ -182,6 +182,9 @@ func TestMeanTimesOfServices(t *testing.T) {
 	p.Settle(t)
 	const april = "from=2026-04-01&to=2026-05-01&where=service=Billing"
 	apptest.AssertContains(t, p.Body(t, "/reports/mttr?by=day&"+april), `"total":120,`, `"basis":"3 failures"`)
+	downtime := p.Body(t, "/reports/downtime?by=day&"+april)
+	apptest.AssertContains(t, downtime, `"total":360,`, `"additive":true`)
+	apptest.AssertOmits(t, downtime, "tickets", `"median"`)
 	apptest.AssertContains(t, p.ReportText(t, "mtbf?"+april), "|238.0 h|")
 	apptest.AssertContains(t, p.ReportText(t, "availability?from=2026-05-01&to=2026-06-01&where=service=Billing"), "|100 %|")
 	apptest.AssertContains(t, p.Body(t, "/reports/mtbf?period=month"), `"total":null`, "No service failure occurred")
