@@ -114,8 +114,7 @@ it.each(['Offline since 07:26.', 'No leader since 07:26.'])(
     vi.spyOn(navigator, 'languages', 'get').mockReturnValue(['en-US']);
     const since = new Date(2026, 2, 10, 7, 26).toISOString();
     const outage = { cause: 'no_leader', since, sentence: 'No leader since 07:26.' };
-    const Screen = sentence.startsWith('Offline') ? SyncScreen : SystemScreen;
-    await openTab('health', { 'GET /sync': { ...status, sentence, since, outage } }, Screen);
+    await openTab('health', { 'GET /sync': { ...status, sentence, since, outage } }, SyncScreen);
     expect(await screen.findByText(/since .*7:26.AM/)).toBeVisible();
   },
 );
