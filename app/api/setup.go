@@ -49,7 +49,7 @@ type firstSiteInput struct {
 		Zone     string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's"`
 		Currency string `json:"currency,omitempty" doc:"the base currency, such as USD; EUR by default and in the sample organisation"`
 		// Modules is nil if the request leaves it out, and empty for the service desk alone.
-		Modules []string `json:"modules,omitempty" nullable:"true" doc:"the modules that the interface shows, or all; by default assets, knowledge, continuity and those with records"`
+		Modules []string `json:"modules,omitempty" nullable:"true" doc:"the modules that the interface shows, or all"`
 		// Passphrase is required at every start.
 		Passphrase string `json:"passphrase,omitempty" doc:"unlocks the encrypted data folder instead of the keyring or HOLDFAST_PASSPHRASE; at least 12 characters"`
 		// Language applies to the site's initial content. Each user chooses the interface language separately.

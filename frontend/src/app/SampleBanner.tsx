@@ -10,7 +10,7 @@ import { useAction } from '@/state/useAction';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import classes from './frame.module.css';
 
-/** Says on every screen that this is the sample, and offers the tour and the way back to the first run. */
+/** Says on every screen that this is the sample, and offers to start the tour or to discard the sample. */
 export function SampleBanner() {
   const t = useText();
   const isSample = useQuery(queries.setup()).data?.sample === true;

@@ -11289,7 +11289,7 @@ export interface components {
             encrypt?: boolean;
             /** @description the language of the configuration, the starter pack and the sample organisation; defaults to English */
             language?: string;
-            /** @description the modules that the interface shows, or all; by default assets, knowledge, continuity and those with records */
+            /** @description the modules that the interface shows, or all */
             modules?: string[] | null;
             /** @description of the first site */
             name: string;

@@ -17,35 +17,30 @@ const {
 
 const categories = addressOf('categories.yaml').to;
 
+/** The icons of the topics that the Administration page links to. */
+const administrationIcons: Partial<Record<Topic['id'], NavEntry['icon']>> = {
+  modules: IconLayoutGridAdd,
+  branding: IconPalette,
+  linkButtons: IconExternalLink,
+};
+
+const topicEntry = (topic: Topic): Omit<NavEntry, 'icon'> => ({
+  ...(topic.module && { module: topic.module }),
+  to: topicAddress(topic),
+  label: (t) => t.configTopics[topic.id],
+  synonyms: (t) => topicSynonyms(t, topic),
+});
+
 const destinations: readonly Omit<NavEntry, 'icon'>[] = [
   { to: pages.roles, label: (t) => t.roles.matrix, synonyms: (t) => t.roles.synonyms },
-  ...topics
-    .filter(({ id }) => !['modules', 'branding', 'linkButtons'].includes(id))
-    .map((topic): Omit<NavEntry, 'icon'> => ({
-      ...(topic.module && { module: topic.module }),
-      to: topicAddress(topic),
-      label: (t) => t.configTopics[topic.id],
-      synonyms: (t) => topicSynonyms(t, topic),
-    })),
+  ...topics.filter(({ id }) => administrationIcons[id] === undefined).map(topicEntry),
   { to: pages.automationReview, label: (t) => t.automationReview.title },
+  // Runbooks are for everybody to read.
   { to: pages.runbooks, label: (t) => t.config.runbooks, needs: ['ticket.create'] },
   { to: pages.changes, label: (t) => t.configPages.palette.draft },
   { to: pages.history, label: (t) => t.configPages.palette.history },
   { to: pages.files, label: (t) => t.configPages.palette.files },
 ];
-
-/** Returns the entry of a topic that the Administration page links to. */
-function topicEntry(id: Topic['id'], icon: NavEntry['icon']): NavEntry {
-  const topic = topics.find((candidate) => candidate.id === id);
-  return {
-    to: topic === undefined ? overviewAddress : topicAddress(topic),
-    label: (t) => t.configTopics[id],
-    synonyms: (t) => (topic === undefined ? '' : topicSynonyms(t, topic)),
-    about: (t) => t.configPages.about[id],
-    icon,
-    group: 'administration',
-  };
-}
 
 export const config: Feature = {
   needs: ['config.publish'],
@@ -76,9 +71,12 @@ export const config: Feature = {
       about: (t) => t.administration.about.configuration,
       key: 'f',
     },
-    topicEntry('modules', IconLayoutGridAdd),
-    topicEntry('branding', IconPalette),
-    topicEntry('linkButtons', IconExternalLink),
+    ...topics.flatMap((topic): NavEntry[] => {
+      const icon = administrationIcons[topic.id];
+      return icon === undefined
+        ? []
+        : [{ ...topicEntry(topic), about: (t) => t.configPages.about[topic.id], icon, group: 'administration' }];
+    }),
   ],
   paletteEntries: destinations.map((destination) => ({ ...destination, icon: IconTool })),
   screens: [

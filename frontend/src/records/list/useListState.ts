@@ -65,7 +65,10 @@ interface ListState extends ListPosition {
   pointed?: Row | undefined;
 }
 
-/** Tracks the active and selected rows, and remembers the active one. A selection that came back could be out of sight. `total` is undefined while it loads. */
+/**
+ * Tracks the active and selected rows. Only the active one is remembered, because a restored selection could be out of sight. `total` is
+ * undefined while it loads.
+ */
 export function useListSelection(list: string, rowAt: RowAt, total: number | undefined) {
   const [state, setState] = useState<ListState>(() => ({ list, ...positionIn(list), selected: new Set() }));
   const followed = followRow(state.cursor, state.pointed, rowAt);

@@ -25,7 +25,9 @@
     extent: down
     start: -55m
     expected_back: 3h
-    public_message: {en: A fibre was cut at roadworks. The carrier is repairing it., de: Bei Bauarbeiten wurde eine Glasfaser durchtrennt. Der Netzbetreiber repariert sie.}
+    public_message:
+      en: A fibre was cut at roadworks. The carrier is repairing it.
+      de: Bei Bauarbeiten wurde eine Glasfaser durchtrennt. Der Netzbetreiber repariert sie.
 - key: turin-alert
   kind: alert
   site: TOR
